@@ -359,7 +359,8 @@ let world: [Target] = [
     module(
         "World/Scenes",
         imports: [
-            "API", "APIServer", "Client", "Cluster", "ContainerRuntime", "Diagnosis", "Encoding",
+            "CStandard", "API", "APIServer", "Client", "Cluster", "ContainerRuntime", "Diagnosis",
+            "Encoding",
             "Etcd",
             "Kinds", "Machine", "Phrases", "PodNetwork", "Races", "Scheduler", "Simulation",
         ]),

@@ -35,7 +35,7 @@ struct AccessTests {
         }
     }
 
-    @Test("a bad bearer token is 401, a basic password is ignored")
+    @Test("an invalid bearer token gets 401, and basic authentication is ignored")
     func badCredentials() throws {
         try TestServer().run { server in
             let bearer = await server.curl(
@@ -75,7 +75,7 @@ struct AccessTests {
         }
     }
 
-    @Test("a binding to a role that is missing is named in the refusal")
+    @Test("a Forbidden error names the missing role that a binding refers to")
     func missingRole() throws {
         try TestServer().run { server in
             let binding: Value = [
@@ -464,7 +464,7 @@ struct RightsTests {
         }
     }
 
-    @Test("a token file names users, with groups between quotes")
+    @Test("a token file maps tokens to users, and a quoted field lists several groups")
     func tokenFile() throws {
         let tokens = try TokenFileAuthenticator(
             "secret,ann,7,\"system:masters,testers\"\nother, bob, 8\n")

@@ -46,7 +46,7 @@ struct AdmissionTests {
         }
     }
 
-    @Test("plugins are on when the flags say so, each with its effect")
+    @Test("optional admission plugins take effect when they are enabled")
     func optional() throws {
         let server = try TestServer(plugins: [
             "AlwaysPullImages", "ExtendedResourceToleration", "NamespaceAutoProvision",
@@ -172,7 +172,7 @@ struct WebhookTests {
         try await server.simulation.sleep(for: .milliseconds(1))
     }
 
-    @Test("a mutating webhook changes what is stored, a validating one refuses")
+    @Test("a mutating webhook changes the stored object, and a validating webhook can reject it")
     func decisions() throws {
         let transport = Scripted { request, target in
             #expect(target.url == "https://hook.default.svc:443/v?timeout=10s")
@@ -248,7 +248,7 @@ struct WebhookTests {
         }
     }
 
-    /// Webhooks that take some seconds: `https://hook/2/refuse` refuses after two.
+    /// Simulates slow webhooks. For example, `https://hook/2/refuse` rejects the request after two seconds.
     private final class Slow: WebhookTransport {
         /// Set before the first call.
         nonisolated(unsafe) var simulation: Simulation?
@@ -345,7 +345,7 @@ struct WebhookTests {
         Base64.encode(Array(text.utf8))
     }
 
-    @Test("webhooks see evictions, tokens and streams where their rules name them")
+    @Test("a webhook is called for evictions, tokens and streams if its rules name them")
     func subresources() throws {
         let transport = Scripted { request, _ in
             let kind = request["kind"]["kind"].string ?? ""
@@ -393,7 +393,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("webhooks see and change the Scale where a workload is scaled")
+    @Test("when a workload is scaled, a webhook receives the Scale and can change it")
     func scales() throws {
         let transport = Scripted { request, _ in
             #expect(request["kind"]["kind"].string == "Scale")
@@ -493,7 +493,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("an incomplete webhook configuration is rejected with its missing fields")
+    @Test("the error for an invalid webhook configuration names each invalid field")
     func validation() throws {
         try TestServer().run { server in
             let refused = try await server.failure(

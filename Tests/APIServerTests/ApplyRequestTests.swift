@@ -131,7 +131,7 @@ struct ApplyRequestTests {
         }
     }
 
-    @Test("an image pull secret without a name is one item, however often it is applied")
+    @Test("repeated applies do not duplicate an image pull secret that has no name")
     func namelessItem() throws {
         try TestServer().run { server in
             let pod = """
@@ -180,7 +180,7 @@ struct ApplyRequestTests {
         }
     }
 
-    @Test("the first apply also writes fields that have no manager")
+    @Test("an apply that creates an object also stores the fields that no manager can own")
     func unowned() throws {
         try TestServer().run { server in
             let request = Base64.encode(
@@ -272,7 +272,7 @@ struct ApplyRequestTests {
         }
     }
 
-    @Test("kubectl takes over its client-side applied fields, and its annotation is updated")
+    @Test("kubectl's server-side apply takes over client-side fields, and updates last-applied")
     func lastApplied() throws {
         try TestServer().run { server in
             var first = configMap("x", ["k": "1"])

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("BootstrapPolicy", .contained)
 struct BootstrapTests {
-    /// The object without what the registry adds.
+    /// Returns the object without the fields that the registry adds.
     private func bare(_ object: Value) -> Value {
         var object = object
         for name in ["uid", "resourceVersion", "creationTimestamp"] {
@@ -22,7 +22,7 @@ struct BootstrapTests {
             + (metadata["name"].string ?? "")
     }
 
-    @Test("roles and bindings are those of a fresh cluster")
+    @Test("the bootstrap roles and bindings match those of a new real cluster")
     func rbac() throws {
         var ours: [String: Value] = [:]
         for object in BootstrapPolicy.roles { ours[key(object)] = object }
@@ -48,7 +48,7 @@ struct BootstrapTests {
         #expect(admins["subjects"].array?.first?["name"].string == "kubeadm:cluster-admins")
     }
 
-    @Test("every object has the canonical form of its kind and is valid")
+    @Test("every bootstrap object is valid and in canonical form")
     func canonical() throws {
         for object in BootstrapPolicy.objects {
             let kind = GroupVersionKind(
@@ -61,13 +61,13 @@ struct BootstrapTests {
         }
     }
 
-    @Test("no two objects share kind, namespace and name")
+    @Test("no two bootstrap objects have the same kind, namespace and name")
     func unique() {
         let keys = BootstrapPolicy.objects.map(key)
         #expect(Set(keys).count == keys.count)
     }
 
-    @Test("namespaces come first, so that others can be created inside")
+    @Test("namespaces are created before the other bootstrap objects")
     func order() {
         #expect(BootstrapPolicy.objects.prefix(4).allSatisfy { $0["kind"].string == "Namespace" })
     }

@@ -5,7 +5,7 @@ import Testing
 
 @testable import APIServer
 
-/// Definitions whose versions a webhook converts: `hostPort: "a:1"` in v1 is `host` and `port` in v2.
+/// Tests CRDs that use a conversion webhook: `hostPort: "a:1"` in v1 becomes `host` and `port` in v2.
 @Suite("Conversion by webhook", .contained)
 struct ConversionTests {
     private static let definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
@@ -151,7 +151,7 @@ struct ConversionTests {
         }
     }
 
-    @Test("a write returns what a read would, even in a dry run")
+    @Test("the response to a write is converted through the storage version, even in a dry run")
     func answers() throws {
         try run { server in
             let site: Value = [
@@ -182,7 +182,7 @@ struct ConversionTests {
         return try JSONParser.parse(answer.text)["message"].string
     }
 
-    @Test("an apply conflicts with a manager that knows the field by another version's name")
+    @Test("an apply conflicts with a manager that owns the same field in another API version")
     func applyConflict() throws {
         try run { server in
             #expect(try await Self.apply(server, "v1", "hostPort: 'local:80'", as: "old") == nil)
@@ -197,7 +197,7 @@ struct ConversionTests {
         }
     }
 
-    @Test("a manager that moves to another version keeps what it still applies")
+    @Test("a manager that switches to another API version keeps the fields that it applies")
     func applyAfterUpgrade() throws {
         try run { server in
             #expect(try await Self.apply(server, "v2", "host: local, port: '80'", as: "a") == nil)
@@ -216,7 +216,7 @@ struct ConversionTests {
     }
 
     @Test(
-        "an invalid conversion response is reported with what is wrong with it",
+        "the error for an invalid conversion response says what is wrong",
         arguments: [
             ({ $0 = "?" }, "failed: couldn't get version/kind; json parse error: "),
             (
@@ -285,7 +285,7 @@ struct ConversionTests {
         }
     }
 
-    @Test("an admission webhook that names another version sees the object in that one")
+    @Test("an admission webhook receives an object in the API version that its rules name")
     func equivalent() throws {
         try run { server in
             try await server.create(

@@ -11,7 +11,7 @@ struct CustomResourceTests {
     static let definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
     static let websites = "/apis/extensions.example.com/v1/namespaces/default/websites"
 
-    /// The definition of a recording of Kubernetes 1.36, with a scale.
+    /// A CRD from a recording of Kubernetes 1.36, with a scale subresource added.
     static let definition: Value = [
         "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
         "metadata": ["name": "websites.extensions.example.com"],
@@ -45,7 +45,7 @@ struct CustomResourceTests {
             ],
         ],
     ]
-    /// A different schema, because versions with equal schemas cannot differ in their selectable fields.
+    /// Uses a different schema, because versions with equal schemas must have the same selectable fields.
     private static var oldSchema: Value {
         var old = schema
         old["description"] = "A site as it was."
@@ -75,7 +75,7 @@ struct CustomResourceTests {
         ]
     }
 
-    /// A server that serves websites.
+    /// Runs `body` against a server that has the Website CRD.
     private func run(_ body: @escaping @Sendable (TestServer) async throws -> Void) throws {
         try TestServer().run { server in
             try await Self.define(on: server)
@@ -83,7 +83,7 @@ struct CustomResourceTests {
         }
     }
 
-    /// Creates the definition, and waits until its objects can be made.
+    /// Creates the CRD, and waits until its objects can be created.
     static func define(on server: TestServer) async throws {
         try await server.create(definitions, definition)
         try await waitUntilEstablished(server)
@@ -207,7 +207,7 @@ struct CustomResourceTests {
     }
 
     @Test(
-        "what is asked for beside its namespace is a page that is not found",
+        "without a namespace, a namespaced custom resource can be listed; other requests get 404",
         arguments: [
             ("POST", "websites"), ("PUT", "websites/x"), ("PATCH", "websites/x"),
             ("DELETE", "websites/x"), ("DELETE", "websites"), ("GET", "websites/x"),
@@ -245,7 +245,7 @@ struct CustomResourceTests {
             let schema = document["components"]["schemas"][
                 "com.example.extensions.v1.Website"]
             #expect(schema["properties"]["spec"]["required"] == ["gitRepo"])
-            // All but the scale, which the recorded definition has not.
+            // Compare all resources except the scale subresource, which the recorded CRD lacks.
             let recorded = try JSONParser.parse(
                 Array(
                     Recordings.output(
@@ -259,8 +259,7 @@ struct CustomResourceTests {
         }
     }
 
-    @Test(
-        "the index of OpenAPI names documents by their content, so that they may be kept for ever")
+    @Test("OpenAPI document URLs contain a content hash, so clients can cache them forever")
     func caching() throws {
         try run { server in
             let apps = try await Self.address("apis/apps/v1", server)
@@ -276,7 +275,7 @@ struct CustomResourceTests {
             let old = await server.curl("GET", plain + "?hash=OLD")
             #expect(old.status == 301)
             #expect(old.headers["Location"] == own)
-            // The definition says something new: its document moves, the others stay.
+            // Changing the CRD changes the URL of its document, but not the URLs of other documents.
             _ = try await server.value(
                 "PATCH", Self.definitions + "/websites.extensions.example.com",
                 [
@@ -296,7 +295,7 @@ struct CustomResourceTests {
         }
     }
 
-    /// Where the index says that a document is.
+    /// Returns the URL that the OpenAPI index lists for a document.
     private static func address(_ name: String, _ server: TestServer) async throws -> String {
         let text = await server.curl("GET", "/openapi/v3").text
         let index = try JSONParser.parse(Array(text.utf8))
@@ -306,7 +305,7 @@ struct CustomResourceTests {
     private static let describedAt =
         "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/gitRepo/description"
 
-    @Test("deleting a definition deletes its objects, then the resource is served no longer")
+    @Test("deleting a CRD deletes its objects, and then the resource is no longer served")
     func deletion() throws {
         try run { server in
             let path = Self.definitions + "/websites.extensions.example.com"
@@ -340,7 +339,7 @@ struct CustomResourceTests {
         }
     }
 
-    @Test("a definition's author hears of formats that nobody checks, each once")
+    @Test("creating a CRD returns one warning for each unrecognized format")
     func foreignFormats() throws {
         try TestServer().run { server in
             var schema = Self.schema
@@ -386,7 +385,7 @@ struct CustomResourceTests {
         }
     }
 
-    @Test("a rule that comes later is no reason to refuse what was there, only to warn")
+    @Test("a newly added validation rule only warns about values that were already stored")
     func laterRule() throws {
         try TestServer().run { server in
             try await Self.define(on: server)
@@ -420,7 +419,7 @@ struct CustomResourceTests {
         }
     }
 
-    @Test("a name that another definition of the group has is not given twice")
+    @Test("a CRD is not established while another CRD in its group uses one of its names")
     func conflict() throws {
         try run { server in
             var second = Self.definition

@@ -92,7 +92,7 @@ struct CustomSchemaTests {
     }
 
     @Test(
-        "every rule fails with upstream's text",
+        "each kind of schema violation is reported with upstream's message",
         arguments: [
             (
                 ["type": "integer"], "x",
@@ -152,7 +152,7 @@ struct CustomSchemaTests {
         #expect(Self.problems(["f": value], Self.schema(["f": schema])) == ["f: " + text])
     }
 
-    @Test("sets and maps hold each item and key once")
+    @Test("duplicate items in a set list and duplicate keys in a map list are rejected")
     func lists() {
         let schema = Self.schema([
             "set": ["type": "array", "x-kubernetes-list-type": "set", "items": ["type": "string"]],
@@ -240,7 +240,7 @@ struct CustomSchemaTests {
         #expect(failure?.description == "error parsing regexp: " + text)
     }
 
-    @Test("versions are offered stable first, then beta, then alpha, then others")
+    @Test("CRD versions are sorted: stable first, then beta, then alpha, then others")
     func versions() {
         let names = ["foo1", "v1alpha1", "v2", "v10", "v1beta2", "v1", "v1beta10", "foo10"]
         let sorted = names.sorted { VersionOrder($0) < VersionOrder($1) }

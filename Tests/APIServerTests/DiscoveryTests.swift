@@ -12,7 +12,7 @@ struct DiscoveryTests {
             path: path, accept: accept, catalog: .shared, serverAddress: "192.168.49.2:6443")
     }
 
-    @Test("every plain document has the recorded text")
+    @Test("every unaggregated discovery document matches the recording")
     func plainDocuments() throws {
         for name in try Recordings.names(in: "discovery") where name.hasSuffix(".json") {
             if name.hasPrefix("aggregated") { continue }
@@ -25,7 +25,7 @@ struct DiscoveryTests {
         }
     }
 
-    @Test("the aggregated documents have the recorded text and type")
+    @Test("the aggregated discovery documents match the recorded text and content type")
     func aggregated() throws {
         for (path, name) in [("/api", "aggregated_api"), ("/apis", "aggregated_apis")] {
             let kubectl =
@@ -52,7 +52,7 @@ struct DiscoveryTests {
         #expect(ask("/")?.value == recorded)
     }
 
-    @Test("discovery does not handle other paths")
+    @Test("the discovery handler ignores paths that are not discovery paths")
     func otherPaths() {
         for path in [
             "/apis/nonsense", "/apis/batch/v2", "/api/v2", "/version", "/apis/batch/v1/jobs",
@@ -61,7 +61,7 @@ struct DiscoveryTests {
         }
     }
 
-    @Test("a resource that is added to the catalog appears in both forms")
+    @Test("a resource added to the catalog appears in plain and in aggregated discovery")
     func customResource() throws {
         var catalog = ResourceCatalog.shared
         catalog.add(

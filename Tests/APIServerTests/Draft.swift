@@ -12,7 +12,7 @@ struct Draft {
     var errors: [FieldError]
     var warnings: [String]
 
-    /// Decodes `manifest`, fills it in and checks it, as a create does.
+    /// Decodes `manifest`, sets its defaults and validates it, as a create request does.
     init(_ manifest: Value, uid: String = "00000000-0000-0000-0000-000000000001") throws {
         let kind = GroupVersionKind(
             apiVersion: manifest["apiVersion"].string ?? "", kind: manifest["kind"].string ?? "")

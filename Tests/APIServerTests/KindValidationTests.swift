@@ -153,7 +153,7 @@ struct KindValidationTests {
         #expect(AddressValidation.name("ten").count == 1)
     }
 
-    @Test("a persistent volume's source gets the defaults that a pod's has")
+    @Test("a PersistentVolume's source gets the same defaults as a pod's volume")
     func volumeDefaults() throws {
         let volume = try Draft([
             "apiVersion": "v1", "kind": "PersistentVolume", "metadata": ["name": "v"],

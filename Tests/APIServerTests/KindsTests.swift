@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Kinds against the recordings", .contained)
 struct KindsTests {
-    /// Recorded objects without what the registry, admission and controllers add.
+    /// Returns a recorded object without the fields that the registry, admission and controllers add.
     private func bare(_ object: Value) -> Value {
         var object = object
         for name in ["uid", "resourceVersion", "creationTimestamp", "generation", "managedFields"] {
@@ -97,7 +97,7 @@ struct KindsTests {
         try compare(pod, recorded)
     }
 
-    /// Takes away what the scheduler and admission plugins put in.
+    /// Removes the fields that the scheduler and admission plugins add.
     private func withoutAdmission(_ pod: inout Value) {
         for name in [
             "nodeName", "preemptionPolicy", "priority", "serviceAccount",
@@ -120,7 +120,7 @@ struct KindsTests {
         }
     }
 
-    /// The bullets of kubectl's answer to an invalid object, without those about its name.
+    /// Returns the validation errors that kubectl printed as bullet points, except errors about metadata.
     private func bullets(of command: String, in file: String) throws -> [String] {
         try Recordings.output(of: command, in: file).split(separator: "\n")
             .filter { $0.hasPrefix("* ") && !$0.hasPrefix("* metadata.") }
@@ -181,7 +181,7 @@ struct KindsTests {
         let file = "10-pod.txt"
         let recorded = try Recordings.objects(of: "kubectl get po kubia-manual -o yaml", in: file)
         var draft = try Draft(try #require(recorded.first))
-        // A new pod has lost its node.
+        // Assign the pod to the node that it had in the recorded diff.
         draft.object["spec"]["nodeName"] = "node-1"
         let problems = try draft.problems { pod in
             if patch.contains("node-2") {
@@ -209,7 +209,7 @@ struct KindRulesTests {
     }
 
     @Test(
-        "the pull policy follows the tag",
+        "the default imagePullPolicy depends on the image's tag",
         arguments: [
             ("nginx", "Always"), ("nginx:latest", "Always"), ("nginx:1.27", "IfNotPresent"),
             ("registry:5000/nginx", "Always"), ("registry:5000/nginx:1", "IfNotPresent"),
@@ -235,7 +235,7 @@ struct KindRulesTests {
         #expect(JSONWriter.text(once) == JSONWriter.text(twice))
     }
 
-    @Test("the quality of service follows requests and limits")
+    @Test("a pod's QoS class is derived from its requests and limits")
     func qos() throws {
         func classOf(_ resources: Value) throws -> String? {
             var container: Value = ["name": "c", "image": "i"]
@@ -272,7 +272,7 @@ struct KindRulesTests {
             ])
     }
 
-    @Test("a pod's image may change, its node may not")
+    @Test("an update may change a pod's image, but not its node")
     func podUpdate() throws {
         let draft = try Draft(pod())
         let image = try draft.problems { pod in
@@ -327,7 +327,7 @@ struct KindRulesTests {
         #expect(dropped == [])
     }
 
-    @Test("a role reference never changes")
+    @Test("a binding's roleRef is immutable")
     func roleRef() throws {
         let binding = try Draft([
             "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "RoleBinding",
@@ -342,7 +342,7 @@ struct KindRulesTests {
     }
 
     @Test(
-        "schedules are read as cron reads them",
+        "valid cron schedules are accepted, and invalid ones get upstream's error message",
         arguments: [
             ("*/5 * * * *", nil), ("0 0 1 jan mon-fri", nil), ("@hourly", nil),
             ("nonsense", "expected exactly 5 fields, found 1: [nonsense]"),
@@ -372,7 +372,7 @@ struct KindRulesTests {
         #expect(strategy.gracePeriodSeconds(for: pod, requested: nil) == 0)
     }
 
-    @Test("defaults are idempotent and bad names are refused, whatever the object is")
+    @Test("defaulting is idempotent even for malformed objects, and every kind rejects bad names")
     func robustness() {
         let hostile: [Value] = [
             [:], ["spec": 1], ["spec": [], "metadata": "x"], .null, "text",

@@ -15,7 +15,7 @@ struct ManagedFieldsTests {
     }
 
     /// Source: a recording of Kubernetes 1.36.
-    @Test("a client that changes a field becomes its manager; the creator keeps the map")
+    @Test("a client that changes a map entry becomes its manager; the creator still owns the map")
     func handOver() throws {
         try TestServer().run { server in
             let made = await server.curl(
@@ -150,7 +150,7 @@ struct ManagedFieldsTests {
         }
     }
 
-    @Test("a set survives being written and read")
+    @Test("a field set survives a round trip through JSON")
     func roundTrip() throws {
         let text = #"{"f:data":{".":{},"f:n":{}},"f:metadata":{"f:labels":{}}}"#
         let set = FieldSet.root(try JSONParser.parse(text))

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Metrics", .contained)
 struct MetricsTests {
-    @Test("requests, etcd's answers and stored objects are counted")
+    @Test("the metrics count API requests, etcd's responses and stored objects")
     func counts() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("a"))

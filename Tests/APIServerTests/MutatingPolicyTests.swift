@@ -5,7 +5,7 @@ import Testing
 
 @testable import APIServer
 
-/// What mutating admission policies make of objects.
+/// Tests how mutating admission policies change objects.
 @Suite("Mutating admission policies", .contained)
 struct MutatingPolicyTests {
     private static let group = "/apis/admissionregistration.k8s.io/v1"
@@ -65,7 +65,7 @@ struct MutatingPolicyTests {
         ],
     ]
 
-    @Test("an apply configuration is merged like a server-side apply: maps and keyed lists")
+    @Test("an apply configuration merges maps and keyed lists as server-side apply does")
     func applying() throws {
         try TestServer().run { server in
             try await Self.add(
@@ -99,7 +99,7 @@ struct MutatingPolicyTests {
             #expect(containers.map { $0["name"] } == ["proxy", "main"])
             #expect(containers.last?["image"] == "nginx")
             #expect(containers.last?["workingDir"] == "/srv")
-            // What was added gets its defaults too.
+            // Fields that the policy adds are defaulted too.
             #expect(containers.first?["imagePullPolicy"] == "Always")
             #expect(containers.first?["args"] == nil)
             let map = try await server.create(Self.configMaps, configMap("free"))

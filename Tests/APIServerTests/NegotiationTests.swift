@@ -11,13 +11,13 @@ struct NegotiationTests {
     private static let metadata = ";as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
     private static let metadataList = ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 
-    /// What the server sends as `Content-Type`, or the text of its refusal.
+    /// Returns the response's `Content-Type`, or the error text if the request is rejected.
     private static func answer(
         _ server: TestServer, _ path: String, accept: String
     ) async -> String {
         let response = await server.send("GET", path, headers: [("Accept", accept)])
         if response.status == 200 { return response.headers["Content-Type"] ?? "" }
-        // An error comes in a form that the client accepts, too.
+        // Errors are also sent in a media type that the client accepts.
         guard case .bytes(let bytes) = response.body,
             let status = (try? JSONParser.parse(bytes)) ?? (try? ProtobufCodec.decode(bytes))
         else { return "\(response.status)" }
@@ -38,7 +38,7 @@ struct NegotiationTests {
             // Built-in kinds are behind a router that does not support this wildcard.
             let range = "application/*"
             #expect(await Self.answer(server, configMaps, accept: range).hasPrefix("406 406: Not"))
-            // A custom resource has no such form.
+            // Custom resources have no protobuf encoding.
             try await CustomResourceTests.define(on: server)
             #expect(await Self.answer(server, CustomResourceTests.websites, accept: both) == json)
             #expect(await Self.answer(server, CustomResourceTests.websites, accept: range) == json)
@@ -108,7 +108,7 @@ struct NegotiationTests {
         }
     }
 
-    /// As a real server answered.
+    /// The expected responses come from a real API server.
     @Test("routed paths check the method and the media type; other paths accept any request")
     func routes() throws {
         try TestServer().run { server in

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Objects: create, update, conflict, delete", .contained)
 struct ObjectLifeTests {
-    @Test("a created object has uid, version and time, and is read back as it was written")
+    @Test("a created object gets a uid, a version and a timestamp, and is read back unchanged")
     func createAndGet() throws {
         try TestServer().run { server in
             let made = try await server.create(configMaps, configMap("lock", ["n": "0"]))
@@ -20,7 +20,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("the body as curl shows it: two spaces, kind first, no newline at the end")
+    @Test("curl gets JSON with two-space indentation, with kind first and no final newline")
     func prettyBody() throws {
         try TestServer().run { server in
             let made = try await server.create(configMaps, configMap("lock", ["n": "0"]))
@@ -75,7 +75,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("a DaemonSet counts its templates, even if an update omits the count")
+    @Test("a DaemonSet's template generation is maintained even if an update omits it")
     func templateGeneration() throws {
         try TestServer().run { server in
             let sets = "/apis/apps/v1/namespaces/default/daemonsets"
@@ -141,7 +141,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("a PUT without version overwrites a ConfigMap and is refused for a Lease")
+    @Test("a PUT without resourceVersion overwrites a ConfigMap, but is rejected for a Lease")
     func unconditional() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("lock", ["n": "0"]))
@@ -171,7 +171,7 @@ struct ObjectLifeTests {
     }
 
     @Test(
-        "refusals have upstream's texts",
+        "invalid requests are rejected with upstream's messages",
         arguments: [
             (
                 "GET", "/apis/apps/v1/namespaces/default/deployments/nope", "", 404,
@@ -297,10 +297,10 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("media types: no type means JSON, a form is 415, an unknown Accept is 406")
+    @Test("Content-Type defaults to JSON, form data gets 415, and an unknown Accept gets 406")
     func mediaTypes() throws {
         try TestServer().run { server in
-            // As the Python client sends it.
+            // The Python client sends requests like this one.
             let untyped = await server.curl(
                 "POST", configMaps, #"{"metadata":{"name":"untyped"}}"#, contentType: nil)
             #expect(untyped.status == 201)
@@ -335,7 +335,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("preconditions of a delete name the kind")
+    @Test("the error for a failed delete precondition names the object's kind")
     func preconditions() throws {
         try TestServer().run { server in
             let made = try await server.create(configMaps, configMap("lock"))
@@ -366,7 +366,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("propagation policies set their finalizers")
+    @Test("a delete adds the finalizer of its propagation policy")
     func propagation() throws {
         try TestServer().run { server in
             for (policy, finalizer) in [("Foreground", "foregroundDeletion"), ("Orphan", "orphan")]

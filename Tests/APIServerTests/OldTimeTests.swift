@@ -46,7 +46,7 @@ struct OldTimeTests {
         }
     }
 
-    @Test("old times survive protobuf, and the first moment of the year 1 means unset")
+    @Test("old times survive a protobuf round trip, and the start of year 1 means unset")
     func protobuf() throws {
         func sent(_ time: String) throws -> Value? {
             let lease: Value = [

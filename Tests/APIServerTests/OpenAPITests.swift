@@ -22,7 +22,7 @@ struct OpenAPITests {
         return found
     }
 
-    @Test("a document has every type that it refers to, and every document has types")
+    @Test("every OpenAPI document defines types, including all the types that it refers to")
     func closed() throws {
         let names = OpenAPIV3.names(.shared)
         #expect(names.count > 40)

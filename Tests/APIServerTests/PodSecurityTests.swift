@@ -51,7 +51,7 @@ struct PodSecurityTests {
     }
 
     @Test(
-        "each rule names what is wrong",
+        "the message for each Pod Security violation names the offending fields",
         arguments: [
             (
                 ["hostNetwork": true, "hostPID": true],
@@ -94,7 +94,7 @@ struct PodSecurityTests {
         #expect(violations.map(\.text) == [text])
     }
 
-    @Test("restricted allows a hardened pod, but no host volume")
+    @Test("the restricted level allows a hardened pod, but not a hostPath volume")
     func restrictedRules() {
         #expect(
             PodSecurityChecks.violations(of: Self.pod(Self.hardened), level: .restricted).isEmpty)

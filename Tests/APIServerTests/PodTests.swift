@@ -17,7 +17,7 @@ struct PodTests {
         ]
     }
 
-    @Test("admission gives a pod its account's files, its priority and its tolerations")
+    @Test("admission adds a service account volume, a priority and tolerations to a pod")
     func admission() throws {
         try TestServer().run { server in
             let pod = try await server.create(Self.pods, Self.pod("p"))
@@ -42,7 +42,7 @@ struct PodTests {
         }
     }
 
-    @Test("a pod that is replaced by its manifest keeps what admission gave it")
+    @Test("replacing a pod with its original manifest keeps the fields that admission added")
     func replaced() throws {
         try TestServer().run { server in
             let pod = try await server.create(Self.pods, Self.pod("p"))
@@ -135,7 +135,7 @@ struct PodTests {
         }
     }
 
-    @Test("services get addresses and ports; a taken one is refused")
+    @Test("Services get cluster IPs and node ports, and cannot request ones that are in use")
     func serviceAddresses() throws {
         try TestServer().run { server in
             let services = "/api/v1/namespaces/default/services"
@@ -179,7 +179,7 @@ struct PodTests {
         }
     }
 
-    @Test("scale reads and writes the number of replicas")
+    @Test("the scale subresource reads and writes the number of replicas")
     func scale() throws {
         try TestServer().run { server in
             let deployments = "/apis/apps/v1/namespaces/default/deployments"

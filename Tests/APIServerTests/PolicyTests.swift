@@ -112,7 +112,7 @@ struct PolicyTests {
         }
     }
 
-    @Test("warnings, conditions, parameters, and failures that are ignored")
+    @Test("a policy supports warnings, match conditions, parameters and ignored failures")
     func ways() throws {
         try TestServer().run { server in
             try await Self.add(
@@ -171,7 +171,7 @@ struct PolicyTests {
         }
     }
 
-    @Test("a policy for one version sees objects of the others in that version, unless it is exact")
+    @Test("a policy sees objects converted to its API version, unless matchPolicy is Exact")
     func equivalentVersions() throws {
         try TestServer().run { server in
             for (name, matching) in [("a", "Exact"), ("b", "Equivalent")] as [(String, Value)] {
@@ -498,7 +498,7 @@ struct PolicyTests {
             ("self.name.matches('^[a-z]+$') && self.name.size() < 9", nil),
             ("self.words.all(w, w.contains('x'))", "more than 100x"),
             ("self.shortWords.all(w, w.contains('x'))", nil),
-            // 3,145,726 / 8 entries at 49 each, most of it for comparing 400 bytes.
+            // The estimate is 3,145,726 / 8 entries at a cost of 49 each. Most of that cost is for comparing 400 bytes.
             ("self.labels.all(k, self.labels[k] == self.name)", "1.9x"),
             ("self.words.exists(w, w == self.name)", "4.9x"),
             // The length of a number converted to a string cannot be estimated.

@@ -17,7 +17,7 @@ struct PrintingTests {
         return table["rows"].array?.first?["cells"].array ?? []
     }
 
-    @Test("columns are the recorded ones")
+    @Test("table columns match the recordings")
     func columns() throws {
         let tables = try #require(Recordings.json("columns.json").object)
         for (name, recorded) in tables where !name.hasPrefix("extensions") {
@@ -113,7 +113,7 @@ struct PrintingTests {
             Array(row[1...5]) == ["1/2", "CrashLoopBackOff", "5 (5m ago)", "60m", "10.244.1.7"])
     }
 
-    @Test("a pod with one completed and one running container is not Completed")
+    @Test("a pod is not shown as Completed while one of its containers is still running")
     func partlyCompleted() {
         let done: Value = ["terminated": ["exitCode": 0, "reason": "Completed"]]
         let row = pod([
@@ -126,7 +126,7 @@ struct PrintingTests {
         #expect(Array(row[1...2]) == ["1/2", "NotReady"])
     }
 
-    @Test("exit codes and signals without a reason are shown as such")
+    @Test("STATUS shows the exit code or signal of a container that ended without a reason")
     func endings() {
         func status(_ terminated: Value) -> Value {
             let state: Value = ["terminated": terminated]
@@ -137,7 +137,7 @@ struct PrintingTests {
         #expect(status(["exitCode": 1, "reason": "Error"]) == "Error")
     }
 
-    @Test("init containers count until they are done")
+    @Test("STATUS shows the progress and the failures of init containers")
     func initContainers() {
         var object: Value = ["metadata": ["name": "p"], "spec": [:]]
         object["spec"]["containers"] = [["name": "a"]]
@@ -165,7 +165,7 @@ struct PrintingTests {
 
     // MARK: Others
 
-    @Test("a cordoned control-plane node")
+    @Test("a cordoned control-plane node shows SchedulingDisabled and its role")
     func node() {
         let node: Value = [
             "metadata": [
@@ -186,7 +186,7 @@ struct PrintingTests {
             ])
     }
 
-    @Test("endpoints beyond the first three are only counted")
+    @Test("the ENDPOINTS column lists three endpoints and the number of remaining ones")
     func endpoints() {
         let addresses: Value = [["ip": "10.0.0.1"], ["ip": "10.0.0.2"]]
         let object: Value = [
@@ -267,7 +267,7 @@ struct PrintingTests {
                 == ["r", "2023-03-15T11:00:00Z"])
     }
 
-    @Test("any object at all gives as many cells as there are columns")
+    @Test("every object, however malformed, gets one cell for each column")
     func robustness() {
         for resource in ResourceCatalog.shared.resources where resource.verbs.contains("list") {
             let table = TablePrinter.table(

@@ -10,7 +10,7 @@ struct QuotaTests {
     private static let pods = "/api/v1/namespaces/default/pods"
     private static let quotas = "/api/v1/namespaces/default/resourcequotas"
 
-    /// A quota whose status is as the quota controller would have written it.
+    /// Creates a quota with the status that the quota controller would write.
     private static func put(_ name: String, _ hard: Value, on server: TestServer) async throws {
         try await server.create(
             quotas, ["metadata": ["name": .string(name)], "spec": ["hard": hard]])
@@ -103,7 +103,7 @@ struct QuotaTests {
         #expect(matches(["spec": [:]], "NotIn"))
     }
 
-    @Test("services and claims count by their kind and class")
+    @Test("the quota usage of a Service depends on its type, and that of a claim on its class")
     func usage() {
         let now = SimulatedInstant(secondsSinceEpoch: 0)
         let services = QuotaUsage(GroupResource(group: "", resource: "services"))

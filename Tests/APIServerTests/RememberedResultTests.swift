@@ -50,7 +50,7 @@ struct RememberedResultTests {
         }
     }
 
-    @Test("a copy of the token's volume needs no defaults, and passes all checks")
+    @Test("the projected token volume needs no defaults and passes validation, even as a copy")
     func tokenProjection() throws {
         let copy = try JSONParser.parse(JSONWriter.compact(TokenProjection.source))
         var volume: Value = ["name": "token", "projected": copy]

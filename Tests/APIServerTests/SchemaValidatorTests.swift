@@ -4,7 +4,7 @@ import Testing
 
 @testable import APIServer
 
-/// What a real API server of 1.36 says of values that a custom resource's schema does not allow.
+/// The expected messages are those of a real 1.36 API server for values that violate a custom resource's schema.
 @Suite("Values of custom resources", .contained)
 struct SchemaValidatorTests {
     private func problems(_ value: Value, _ schema: Value) -> [String] {
@@ -70,7 +70,7 @@ struct SchemaValidatorTests {
     }
 
     @Test(
-        "host names end in letters",
+        "the hostname format accepts web and a.example, but not a.b or an IP address",
         arguments: [("web", true), ("a.example", true), ("a.b", false), ("1.2.3.4", false)])
     func hosts(_ name: String, _ isHost: Bool) {
         #expect(

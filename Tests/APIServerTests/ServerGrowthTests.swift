@@ -12,7 +12,7 @@ import Testing
 struct ServerGrowthTests {
     private static let sizes = [200, 2000]
 
-    /// Includes what the server's caches and controllers do afterwards.
+    /// Returns how many items `body` makes the server examine, including later work by its caches and controllers.
     private func work(of server: TestServer, _ body: () async throws -> Void) async throws -> Int {
         try await server.simulation.sleep(for: .seconds(1))
         let before = server.simulation.examined
@@ -46,7 +46,7 @@ struct ServerGrowthTests {
         }
     }
 
-    @Test("the pages of a list look at each object once", arguments: sizes)
+    @Test("a paginated list examines each object once", arguments: sizes)
     func pages(count: Int) throws {
         try TestServer().run { server in
             for number in 0..<count { try await server.create(configMaps, configMap("c\(number)")) }
@@ -108,7 +108,7 @@ struct ServerGrowthTests {
         }
     }
 
-    @Test("equal ports and paths do not give a warning for every pair", arguments: sizes)
+    @Test("duplicate ports and paths do not cause a warning for each pair", arguments: sizes)
     func warnings(count: Int) {
         let ports = Value.array(Array(repeating: ["containerPort": 80], count: count))
         let items = Value.array(Array(repeating: ["key": "k", "path": "p"], count: count))

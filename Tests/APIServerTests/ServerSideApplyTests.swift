@@ -5,7 +5,7 @@ import Testing
 
 @testable import APIServer
 
-/// The merge engine alone: YAML in, YAML and owners out.
+/// Tests the merge engine without a server, using YAML input and checking the result and its owners.
 @Suite("server-side apply", .contained)
 struct ServerSideApplyTests {
     /// A live object and its managers, changed by one apply after another.
@@ -95,7 +95,7 @@ struct ServerSideApplyTests {
     func dangling() async throws {
         var world = world
         #expect(try await world.apply("a", "items: [{name: p}, {name: q}]") == nil)
-        // A default.
+        // Simulate defaulting, which sets fields that no manager owns.
         world.object["items"] = [
             ["name": "p", "text": "default"], ["name": "q", "text": "default"],
         ]
@@ -126,7 +126,7 @@ struct ServerSideApplyTests {
         #expect(lost == #"Apply failed with 1 conflict: conflict with "b": .text"#)
     }
 
-    @Test("a key that is left out counts as its default")
+    @Test("a list item that omits a key field is identified by that field's default")
     func keyDefaults() async throws {
         var world = world
         #expect(try await world.apply("a", "items: [{name: p, port: 80, text: s}]") == nil)
@@ -200,7 +200,7 @@ struct ServerSideApplyTests {
         #expect(AppliedObjectCheck(object, .object(Thing())).text == text)
     }
 
-    @Test("an item of a list with keys has at least one of them")
+    @Test("an item of a keyed list must have at least one key field")
     func keyless() {
         let list = MergeShape.list(.keys(["name", "kind"]), .untyped)
         #expect(AppliedObjectCheck([["name": "x"]], list).text == nil)
@@ -210,7 +210,7 @@ struct ServerSideApplyTests {
                 + #"["kind" "name"] (and doesn't have default values for any key fields)"#)
     }
 
-    @Test("more than ten updaters share an entry")
+    @Test("beyond ten Update managers, the oldest are merged into one managedFields entry")
     func cap() {
         var fields = ManagedFields()
         for number in 10..<25 {

@@ -17,7 +17,7 @@ struct StorageTests {
         try server.run { server in
             #expect(notes.watched == [.prefix(Key("/registry/"))])
             for round in 0..<3 {
-                // Revisions that the watch does not report.
+                // These writes create revisions that the server's watch does not report.
                 for _ in 0..<5 { try await server.etcd.put(foreign) }
                 let path = "/api/v1/namespaces/default/configmaps"
                 try await server.create(path, ["metadata": ["name": .string("c\(round)")]])
@@ -123,7 +123,7 @@ private final class Notes: Sendable {
         let etcd: EtcdProcess
         let notes: Notes
         let isShared: Bool
-        /// Unit: bytes of the largest value that is accepted.
+        /// The size in bytes of the largest value that is accepted.
         let bytesMax: Int
 
         func range(_ request: RangeRequest) async throws(EtcdError) -> RangeResponse {

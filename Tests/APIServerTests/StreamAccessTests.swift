@@ -45,7 +45,7 @@ struct StreamAccessTests {
         }
     }
 
-    @Test("an unreachable kubelet is reported before streams begin, in Go's words")
+    @Test("an unreachable kubelet is reported with Go's error message before any stream opens")
     func unreachableKubelet() throws {
         try TestServer().run { server in
             let pods = "/api/v1/namespaces/default/pods"

@@ -127,7 +127,7 @@ struct SubresourceTests {
         }
     }
 
-    @Test("an autoscaler is one object in both versions")
+    @Test("autoscaling/v1 and autoscaling/v2 serve the same autoscaler object")
     func autoscaler() throws {
         try TestServer().run { server in
             let path = "/namespaces/default/horizontalpodautoscalers"
@@ -258,7 +258,7 @@ struct SubresourceTests {
         }
     }
 
-    @Test("every group that is served has an APIService, custom ones while they are defined")
+    @Test("each served API group has an APIService, and a custom one only while its CRD exists")
     func apiServices() throws {
         try TestServer().run { server in
             let path = "/apis/apiregistration.k8s.io/v1/apiservices"
@@ -294,7 +294,7 @@ struct SubresourceTests {
         }
     }
 
-    /// A kind with a status: where it lives, and an object of it.
+    /// Maps each kind that has a status to its URL path and a sample object.
     private static let objects: [String: (path: String, object: Value)] = [
         "Service": (
             "/api/v1/namespaces/default/services",
@@ -358,7 +358,7 @@ struct SubresourceTests {
     }
 
     @Test(
-        "a wrong status is refused",
+        "an invalid status update is rejected",
         arguments: [
             (
                 "Service", ["loadBalancer": ["ingress": [["ip": "10.1.1.1"]]]],

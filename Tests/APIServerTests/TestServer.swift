@@ -73,7 +73,7 @@ struct TestServer: Sendable {
         return await server.handle(request)
     }
 
-    /// As curl would: bytes in, text out.
+    /// Sends a request as curl would, with a raw body, and returns the response as text.
     func curl(
         _ method: String, _ target: String, _ body: String? = nil,
         contentType: String? = MediaType.json, headers: [(String, String)] = [],

@@ -14,7 +14,7 @@ struct TokenLifetimeTests {
         "spec": ["containers": [["name": "c", "image": "nginx"]]],
     ]
 
-    /// The status of a TokenRequest. With a `kind`, the token is bound to its object `held`.
+    /// Sends a TokenRequest and returns its status. `kind` binds the token to that kind's object named `held`.
     private static func request(
         _ server: TestServer, boundTo kind: String?, seconds: Int64 = 3607, audiences: Value = [],
         account: String = "default"
@@ -37,8 +37,7 @@ struct TokenLifetimeTests {
         return try JSONParser.parse(try #require(Base64.decodeURL(payload)))
     }
 
-    @Test(
-        "a pod's usual token is valid for a year, and its status asks for renewal within the hour")
+    @Test("a pod's default token is valid for a year, but its status reports about an hour")
     func extended() throws {
         try TestServer().run { server in
             try await server.create(Self.namespace + "/pods", Self.pod)
@@ -55,7 +54,7 @@ struct TokenLifetimeTests {
     }
 
     @Test(
-        "no other token is extended",
+        "a token is not extended unless it is a pod's default token and extension is enabled",
         arguments: ["another lifetime", "another audience", "no pod", "flag is false"])
     func notExtended(_ reason: String) throws {
         try TestServer(extendsTokenExpiration: reason != "flag is false").run { server in
@@ -71,7 +70,7 @@ struct TokenLifetimeTests {
     }
 
     @Test(
-        "a token ends a minute after the deletionTimestamp of an object that a finalizer holds",
+        "a token expires a minute after its object's deletionTimestamp, despite a finalizer",
         arguments: ["Pod", "Secret", "Node", "ServiceAccount"])
     func deleted(_ kind: String) throws {
         try TestServer().run { server in

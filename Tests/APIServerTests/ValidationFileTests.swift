@@ -74,7 +74,7 @@ struct ValidationFileTests {
         ]
     }
 
-    /// Versions of the kinds that a case writes out itself.
+    /// The API version of each kind that test cases write out in full.
     private static let versions: [String: String] = [
         "Ingress": "networking.k8s.io/v1", "IngressClass": "networking.k8s.io/v1",
         "NetworkPolicy": "networking.k8s.io/v1", "ServiceCIDR": "networking.k8s.io/v1",
@@ -165,7 +165,7 @@ struct ValidationFileTests {
         ])
     func file(name: String) throws { try DataFile("\(name).txt").check(Self.answer) }
 
-    @Test("probably unintended settings are accepted with a warning")
+    @Test("settings that are probably mistakes are accepted with a warning")
     func warnings() throws {
         try DataFile("warnings.txt").check { line in
             let parts = line.split(separator: " ", maxSplits: 1).map(String.init)

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("verbs", .contained)
 struct VerbTests {
-    @Test("a paginated list continues at its revision until that is compacted, then at the newest")
+    @Test("a paginated list keeps its revision, and can use the newest one after a compaction")
     func continueAfterCompaction() throws {
         try TestServer().run { server in
             for number in 0..<4 { try await server.create(configMaps, configMap("c\(number)")) }
@@ -87,7 +87,7 @@ struct VerbTests {
         }
     }
 
-    // The first is from a recording of Kubernetes 1.36.
+    // The first case comes from a recording of Kubernetes 1.36.
     @Test(
         "a strategic merge patch with a wrong type gets the converter's error message",
         arguments: [
@@ -196,7 +196,7 @@ struct VerbTests {
         }
     }
 
-    @Test("reviews have no table")
+    @Test("an access review cannot be returned as a Table")
     func reviewAsTable() throws {
         try TestServer().run { server in
             let table = "application/json;as=Table;v=v1;g=meta.k8s.io"
@@ -227,7 +227,7 @@ struct VerbTests {
         }
     }
 
-    @Test("a request's flow is that of the first schema whose rules name it")
+    @Test("a request is assigned to the first FlowSchema that matches it")
     func flow() throws {
         try TestServer().run { server in
             let path = "/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas"
@@ -266,7 +266,7 @@ struct VerbTests {
         }
     }
 
-    @Test("a request counts for no priority level once that level is deleted")
+    @Test("a deleted priority level is no longer assigned to requests")
     func deletedLevel() throws {
         try TestServer().run { server in
             let path = "/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/exempt"

@@ -18,7 +18,7 @@ struct WatchTests {
         }
     }
 
-    @Test("an object that stops matching comes as DELETED with its old labels and the new version")
+    @Test("an object that stops matching a watch is DELETED, with old labels and the new version")
     func selectorWatch() throws {
         try TestServer().run { server in
             let from = try await server.get(configMaps)["metadata"]["resourceVersion"].string ?? ""
@@ -44,7 +44,7 @@ struct WatchTests {
         }
     }
 
-    @Test("a watch resumes after a version, each change once")
+    @Test("a watch resumes after a resourceVersion, and delivers each change once")
     func resume() throws {
         try TestServer().run { server in
             let first = try await server.create(configMaps, configMap("a"))

@@ -6,7 +6,7 @@ import Testing
 @Suite("Cron's schedules", .contained)
 struct CronScheduleTests {
     @Test(
-        "the next time",
+        "a cron schedule computes its next run time",
         arguments: [
             ("* * * * *", "2026-11-22T11:07:03Z", "2026-11-22T11:08:00Z"),
             ("* * * * *", "2026-11-22T11:08:00Z", "2026-11-22T11:09:00Z"),
@@ -26,10 +26,10 @@ struct CronScheduleTests {
     }
 
     @Test(
-        "the next time across a daylight saving change",
+        "a cron schedule computes its next run time across a daylight saving change",
         arguments: [
             ("0 9 * * *", "Europe/Berlin", "2026-03-28T12:00:00Z", "2026-03-29T07:00:00Z"),
-            // 2:30 does not come on the 29th, and comes twice on 25 October.
+            // 2:30 does not exist on 29 March, and occurs twice on 25 October.
             ("30 2 * * *", "Europe/Berlin", "2026-03-28T12:00:00Z", "2026-03-30T00:30:00Z"),
             ("30 2 * * *", "Europe/Berlin", "2026-10-25T00:30:00Z", "2026-10-25T01:30:00Z"),
             ("0 0 1 1 *", "America/New_York", "2026-07-01T00:00:00Z", "2027-01-01T05:00:00Z"),
@@ -44,7 +44,7 @@ struct CronScheduleTests {
         #expect(next.map { CivilTime($0).rfc3339 } == expected, "\(schedule) in \(place)")
     }
 
-    @Test("a day that never comes is never due")
+    @Test("a schedule for a date that does not exist never runs")
     func never() throws {
         let start = SimulatedInstant(secondsSinceEpoch: 0)
         #expect(try CronSchedule("0 0 30 2 *").next(after: start) == nil)

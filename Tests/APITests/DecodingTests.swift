@@ -23,7 +23,7 @@ struct DecodingTests {
         }
     }
 
-    @Test("fields are put in order, maps sorted, nulls and zero values dropped, scalars normalised")
+    @Test("decoding orders fields, sorts maps, drops nulls and zeros, and normalises scalars")
     func canonical() throws {
         let decoded = try decode(
             """
@@ -40,7 +40,7 @@ struct DecodingTests {
     }
 
     @Test(
-        "a list that is always written is null without items",
+        "an empty list in a field that is always serialized is written as null",
         arguments: ["", #","endpoints":null,"ports":[]"#])
     func nullLists(given: String) throws {
         let slice = try decode(
@@ -70,7 +70,7 @@ struct DecodingTests {
         #expect(failure(json)?.hasSuffix(problem) == true)
     }
 
-    @Test("without filling, a partial object stays partial")
+    @Test("with fillsZeros off, decoding adds no fields to a partial object")
     func partial() throws {
         let decoded = try decode(
             #"{"apiVersion":"v1","kind":"Pod","spec":{"containers":[{"name":"c"}]}}"#,
@@ -136,7 +136,7 @@ struct DecodingTests {
     }
 
     @Test(
-        "values of a wrong type are named as Go names them",
+        "a value of the wrong type is reported with Go's error message",
         arguments: [
             (
                 #"{"apiVersion":"v1","kind":"Pod","spec":{"nodeName":false}}"#,
@@ -171,13 +171,13 @@ struct DecodingTests {
         #expect(failure(json) == message)
     }
 
-    @Test("custom resources pass as they are")
+    @Test("decoding leaves custom resources unchanged")
     func custom() throws {
         let json = #"{"spec":{"b":null,"a":1},"kind":"Website","apiVersion":"example.com/v1"}"#
         #expect(JSONWriter.text(try decode(json).value) == json)
     }
 
-    @Test("every body of the recordings is canonical already")
+    @Test("every recorded body is already in canonical form")
     func truth() throws {
         var compared = 0
         for name in try Recordings.names(in: "console") {
@@ -198,7 +198,7 @@ struct DecodingTests {
         #expect(compared > 25)
     }
 
-    @Test("a changed object decodes the same with or without its known earlier version")
+    @Test("decoding a changed object gives the same result with or without its earlier version")
     func knownParts() throws {
         let kind = GroupVersionKind(group: "", version: "v1", kind: "Pod")
         let text = """

@@ -4,7 +4,7 @@ import Testing
 
 @testable import API
 
-/// Texts made of the characters that the parsers care about, the same in every run.
+/// Generates reproducible random texts from the characters that are special to the parsers.
 struct HostileTexts: Sequence, IteratorProtocol {
     private var state: UInt64 = 42
     private var left: Int

@@ -27,7 +27,7 @@ struct JSONPathTests {
     }
 
     @Test(
-        "templates pick what kubectl picks",
+        "JSONPath templates select the same values as in kubectl",
         arguments: [
             ("{.items[*].metadata.name}", "a b c"), ("{.kind}", "List"), ("{.nonsense}", ""),
             (
@@ -57,7 +57,7 @@ struct JSONPathTests {
     }
 
     @Test(
-        "a template that cannot be used is refused in upstream's words",
+        "an invalid JSONPath template is rejected with upstream's message",
         arguments: [
             ("{.nonsense", "unclosed action"), ("{.items[0}", "unterminated array"),
             ("{.items[x]}", "invalid array index x"), ("{end}", "not in range, nothing to end"),
@@ -74,7 +74,7 @@ struct JSONPathTests {
     }
 
     @Test(
-        "braces and the leading dot are optional where one path is wanted",
+        "a relaxed JSONPath may omit the braces and the leading dot",
         arguments: [
             "kind", ".kind", "{.kind}", "{kind}",
         ])

@@ -18,7 +18,7 @@ struct JSONTests {
         }
     }
 
-    @Test("members keep their order and numbers their kind")
+    @Test("parsing keeps the order of members, and distinguishes integers from floats")
     func order() throws {
         let text = #"{"b":1,"a":[true,false,null,-7,1.5],"c":{},"d":[]}"#
         #expect(try roundTrip(text) == text)
@@ -49,7 +49,7 @@ struct JSONTests {
         #expect(try JSONParser.parse([0x22, 0xFF, 0x22]) == .string("\u{FFFD}"))
     }
 
-    @Test("of two members with one name the later counts, and the path is reported")
+    @Test("the last of two duplicate JSON members wins, and its path is reported")
     func duplicates() throws {
         let text =
             #"{"spec":{"containers":[{"name":"a"},{"name":"b","x":1,"name":"c"}],"y":1,"y":2}}"#
@@ -63,7 +63,7 @@ struct JSONTests {
     }
 
     @Test(
-        "syntax errors read as Go's",
+        "JSON syntax errors have Go's messages",
         arguments: [
             ("", "unexpected end of JSON input"),
             ("{", "unexpected end of JSON input"),
@@ -100,7 +100,7 @@ struct JSONTests {
         }
     }
 
-    @Test("a long list whose items share parts is written like its items one by one")
+    @Test("a long list whose items share memory is serialized the same as its separate items")
     func sharedParts() {
         let parts: [Value] = (0..<700).map { ["b": .int($0), "a": ["<": []]] }
         let items: [Value] = (0..<2000).map { ["z": parts[$0 % 700], "same": parts[0]] }
@@ -111,7 +111,7 @@ struct JSONTests {
         }
     }
 
-    @Test("pretty forms are the server's and kubectl's")
+    @Test("indented JSON matches the formats of the API server and of kubectl")
     func pretty() throws {
         let value: Value = ["kind": "Pod", "apiVersion": "v1", "spec": [:], "items": [1, [:]]]
         let server =

@@ -22,7 +22,7 @@ struct LargeObjectTests {
     }
 
     @Test(
-        "an editor gives the members that the subscript gives, in the same order",
+        "ObjectEditor and the subscript produce the same members in the same order",
         arguments: [1, 1000])
     func editor(changes: Int) {
         var object = Object((0..<50).map { ("k\($0)", .null) })

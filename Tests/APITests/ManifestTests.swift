@@ -9,7 +9,7 @@ struct ManifestTests {
     }
 
     @Test(
-        "a separator may have a comment, and any white space",
+        "a document separator may be followed by white space and a comment",
         arguments: ["---", "--- # the address", "---# x", "---\t", "--- \r"])
     func separators(_ separator: String) {
         #expect(names("k: a\n\(separator)\nk: b\n") == ["a", "b"])
@@ -27,7 +27,7 @@ struct ManifestTests {
         #expect(failure?.description == "invalid Yaml document separator: \(shown)")
     }
 
-    @Test("JSON may be followed by YAML, and need not be quite JSON")
+    @Test("a manifest may mix JSON with YAML, and JSON may use YAML's looser syntax")
     func mixed() {
         #expect(names(#"{"k": "a"}{"k": "b"}"#) == ["a", "b"])
         #expect(names("{\"k\": \"a\"}\n--- # and\nk: b\n---\n{\"k\": \"c\"}\n") == ["a", "b", "c"])
@@ -68,7 +68,7 @@ struct ManifestTests {
         #expect(try Manifest.documents([0xEF, 0xBB, 0xBF] + Array(text.utf8)) == expected)
     }
 
-    @Test("the lines of an error count from the separator that begins the file")
+    @Test("line numbers in errors include a separator on the file's first line")
     func lines() {
         #expect(
             Manifest.partial("---\na: b: c\n").failure?.description.contains("line 2:") == true)

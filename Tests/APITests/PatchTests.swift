@@ -85,7 +85,7 @@ struct PatchTests {
     }
 
     @Test(
-        "a JSON patch that cannot be applied gets the terse 422",
+        "a JSON patch that cannot be applied gets a generic 422 error",
         arguments: [
             #"[{"op":"test","path":"/a","value":5}]"#, #"[{"op":"remove","path":"/nope"}]"#,
             #"[{"op":"replace","path":"/nope/deep","value":1}]"#, #"[{"op":"bogus","path":"/a"}]"#,
@@ -110,7 +110,7 @@ struct PatchTests {
         }
     }
 
-    @Test("a body of the wrong shape is refused in Go's words")
+    @Test("a patch body of the wrong type is rejected with Go's error message")
     func shapes() {
         func message(_ mediaType: String) -> String? {
             do throws(Status) {
@@ -128,7 +128,7 @@ struct PatchTests {
                 == "json: cannot unmarshal string into Go value of type map[string]interface {}")
     }
 
-    @Test("copies cannot blow an object up")
+    @Test("a JSON patch whose copy operations grow an object exponentially is rejected")
     func bomb() throws {
         var operations: [Value] = [["op": "add", "path": "/x", "value": [1, 1, 1, 1]]]
         for _ in 0..<60 {
@@ -200,7 +200,7 @@ struct PatchTests {
         #expect(try apply(MediaType.strategicMergePatch, patch, to: object) == expected)
     }
 
-    @Test("scalars merge as a set; deletions are listed")
+    @Test("a list of scalars is merged as a set, and $deleteFromPrimitiveList removes items")
     func scalars() throws {
         let object = #"{"metadata":{"finalizers":["a","b"]}}"#
         let patch =
@@ -218,7 +218,7 @@ struct PatchTests {
         #expect(result == #"{"spec":{"volumes":[{"name":"v","hostPath":{"path":"/"}}]}}"#)
     }
 
-    @Test("an item without its key is refused")
+    @Test("a strategic merge patch is rejected if a list item lacks its merge key")
     func missingKey() {
         #expect(
             throws: Status.plainInternal(

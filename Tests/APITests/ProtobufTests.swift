@@ -12,7 +12,7 @@ struct ProtobufTests {
         return JSONWriter.text(try Schema.shared.decode(value, as: kind).value)
     }
 
-    @Test("what kubectl sends is read")
+    @Test("the protobuf bodies that kubectl sends are decoded")
     func kubectl() throws {
         #expect(
             try received(KubectlBodies.configMap)
@@ -46,7 +46,7 @@ struct ProtobufTests {
         #expect(try received(KubectlBodies.tokenRequest).contains(#""kind":"TokenRequest""#))
     }
 
-    @Test("objects survive the way to bytes and back")
+    @Test("objects survive a protobuf round trip")
     func roundTrip() throws {
         var compared = 0
         for name in try Recordings.names(in: "console") {
@@ -69,7 +69,7 @@ struct ProtobufTests {
         #expect(compared > 20)
     }
 
-    @Test("the verbs of a resource are a message of their own")
+    @Test("a resource's verbs are encoded as a nested protobuf message")
     func verbs() throws {
         let list: Value = [
             "kind": "APIResourceList", "apiVersion": "v1", "groupVersion": "v1",
@@ -114,7 +114,7 @@ struct ProtobufTests {
         #expect(version["subresources"] == ["status": [:]])
     }
 
-    @Test("hostile bytes end in an error")
+    @Test("malformed protobuf input causes an error")
     func hostile() {
         let good = KubectlBodies.bytes(KubectlBodies.deployment)
         for length in 0..<good.count { _ = try? ProtobufCodec.decode(Array(good.prefix(length))) }

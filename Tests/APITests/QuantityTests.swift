@@ -30,7 +30,7 @@ struct QuantityTests {
         #expect(throws: QuantityError.wrongFormat) { try Quantity(parsing: text) }
     }
 
-    @Test("letters without a meaning are refused", arguments: ["1i", "1mm", "1KiB", "1e", "1Kib"])
+    @Test("an unknown unit suffix is refused", arguments: ["1i", "1mm", "1KiB", "1e", "1Kib"])
     func suffixes(text: String) {
         #expect(Quantity(text) == nil || text == "1E")
     }

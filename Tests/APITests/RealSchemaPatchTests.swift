@@ -3,7 +3,7 @@ import Testing
 
 @testable import API
 
-/// The patches of recordings of Kubernetes 1.36, with the schema of the API itself.
+/// Applies patches recorded from Kubernetes 1.36, using the real API schema.
 @Suite("Patches of real kinds", .contained)
 struct RealSchemaPatchTests {
     private let deployment = GroupVersionKind(apiVersion: "apps/v1", kind: "Deployment")
@@ -14,7 +14,7 @@ struct RealSchemaPatchTests {
         return try patch.apply(to: object, type: Schema.shared.type(of: kind), in: Schema.shared)
     }
 
-    @Test("a container is added in front, and deleted by its name")
+    @Test("a patch inserts a new container first, and deletes a container by name")
     func containers() throws {
         func object(_ containers: Value) -> Value {
             ["spec": ["template": ["spec": ["containers": containers]]]]
@@ -28,7 +28,7 @@ struct RealSchemaPatchTests {
         #expect(removed == object([nginx]))
     }
 
-    @Test("the selector of a disruption budget is replaced, and sent again whenever it is applied")
+    @Test("a disruption budget's selector is replaced as a whole, and every apply resends it")
     func selector() throws {
         let budget = GroupVersionKind(apiVersion: "policy/v1", kind: "PodDisruptionBudget")
         func object(_ labels: Value) -> Value { ["spec": ["selector": ["matchLabels": labels]]] }

@@ -32,7 +32,7 @@ struct SchemaTests {
             ])
     }
 
-    @Test("every type that a field names exists, and every name is reachable")
+    @Test("every type that a schema field refers to exists")
     func closed() {
         func referred(_ type: FieldType) -> String? {
             switch type {
@@ -53,7 +53,7 @@ struct SchemaTests {
         #expect(Schema.shared.names.count > 500)
     }
 
-    @Test("the catalog holds what discovery serves")
+    @Test("the resource catalog has the resources that discovery serves")
     func catalog() throws {
         let catalog = ResourceCatalog.shared
         #expect(catalog.groups.count == 21)

@@ -15,7 +15,7 @@ struct SelectorTests {
     }
 
     @Test(
-        "a label selector matches as its text says",
+        "a parsed label selector matches the expected labels",
         arguments: [
             ("a=b", true), ("a==b", true), ("a!=b", false), ("missing!=b", true), ("a", true),
             ("!a", false), ("!missing", true), ("a in (x,b)", true), ("a notin (x,b)", false),
@@ -28,7 +28,7 @@ struct SelectorTests {
     }
 
     @Test(
-        "a selector that cannot be read is refused in upstream's words",
+        "an invalid selector is rejected with upstream's message",
         arguments: [
             ("(", "found '(', expected: !, identifier, or 'end of string'"),
             (
@@ -48,13 +48,13 @@ struct SelectorTests {
         #expect(error(text) == expected)
     }
 
-    @Test("a selector is written as it is sent, sorted by key")
+    @Test("a selector is printed in its query form, sorted by key")
     func written() throws {
         let text = "z in (b,a),!f,a==b,c!=d"
         #expect(try Selector(parsing: text).description == "a==b,c!=d,!f,z in (a,b)")
     }
 
-    @Test("the selectors of objects match pairs and expressions")
+    @Test("a LabelSelector applies both matchLabels and matchExpressions")
     func objects() throws {
         let selector = LabelSelector([
             "matchLabels": ["app": "web"],
@@ -80,7 +80,7 @@ struct SelectorTests {
         }
     }
 
-    @Test("an event's source is its component, else the controller that reports")
+    @Test("the field selector `source` uses an event's component, or else its reporting controller")
     func eventSource() {
         let events: [Value] = [
             ["source": ["component": "kubelet"], "reportingComponent": "other"],
@@ -94,7 +94,7 @@ struct SelectorTests {
         }
     }
 
-    @Test("a field that a kind cannot be selected by is a bad request")
+    @Test("a field selector on an unsupported field is a bad request")
     func unsupported() throws {
         let pods = GroupVersionKind(apiVersion: "v1", kind: "Pod")
         let selector = try FieldSelector(parsing: "foo=bar")

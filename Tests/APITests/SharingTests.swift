@@ -18,7 +18,7 @@ struct SharingTests {
         #expect(JSONWriter.compact(shared) == JSONWriter.compact(value))
     }
 
-    @Test("only the parts that equal the model's parts share their memory")
+    @Test("a value shares memory with the model only where the two are equal")
     func parts() throws {
         let model = try JSONParser.parse(#"{"name":"a","items":[{"x":1},{"x":2}]}"#)
         let value = try JSONParser.parse(#"{"name":"b","items":[{"x":1},{"x":3}]}"#)

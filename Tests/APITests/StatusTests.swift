@@ -17,7 +17,7 @@ struct StatusTests {
         #expect(text == expected)
     }
 
-    @Test("a status survives the way over the wire")
+    @Test("a Status survives encoding and decoding")
     func roundTrip() throws {
         for status in [
             Status.objectModified(deployments, "x"), .tooLargeResourceVersion(9, current: 3),
@@ -77,7 +77,7 @@ struct StatusTests {
     }
 
     @Test(
-        "a refused request is named as RBAC names it",
+        "a Forbidden error describes the request with RBAC's wording",
         arguments: [
             (
                 "GET", "/api/v1/namespaces/default/pods/x",
@@ -102,7 +102,7 @@ struct StatusTests {
         #expect(status.code == 403)
     }
 
-    @Test("names are judged in upstream's words")
+    @Test("invalid names are reported with upstream's messages")
     func names() {
         #expect(Names.dns1123Subdomain("web-1.example").isEmpty)
         #expect(

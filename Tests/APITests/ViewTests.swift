@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Views", .contained)
 struct ViewTests {
-    @Test("a view reads and writes the tree beneath it")
+    @Test("a typed view reads and writes its underlying Value")
     func pod() {
         var pod = Pod(namespace: "default", name: "web")
         pod.spec.containers = [Container(["name": "c", "image": "nginx", "unknown": 1])]

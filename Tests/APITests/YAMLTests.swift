@@ -19,7 +19,7 @@ struct YAMLTests {
     }
 
     @Test(
-        "plain scalars mean what go-yaml takes them for",
+        "plain scalars are interpreted as in go-yaml",
         arguments: [
             ("1", "1"), ("yes", "true"), ("No", "false"), ("y", "true"), ("off", "false"),
             ("tRue", #""tRue""#),
@@ -38,7 +38,7 @@ struct YAMLTests {
         #expect(try json(text) == expected)
     }
 
-    @Test("collections nest in both styles")
+    @Test("block and flow collections can be nested")
     func collections() throws {
         let text = """
             # a comment
@@ -102,7 +102,7 @@ struct YAMLTests {
     }
 
     @Test(
-        "errors read as kubectl's",
+        "YAML errors have kubectl's messages",
         arguments: [
             (
                 "apiVersion: v1\nkind: ConfigMap\n\tmetadata: x\n",
@@ -153,7 +153,7 @@ struct YAMLTests {
         #expect(error(bomb)?.hasSuffix("document contains excessive aliasing") == true)
     }
 
-    @Test("of two keys with one name the later counts, unless duplicates are refused")
+    @Test("the last of two duplicate YAML keys wins, unless duplicates are refused")
     func duplicates() throws {
         let text = "metadata:\n  name: a\n  name: b\n"
         #expect(try json(text) == #"{"metadata":{"name":"b"}}"#)
@@ -174,7 +174,7 @@ struct YAMLTests {
     }
 
     @Test(
-        "strings are quoted only where a reader would mistake them",
+        "strings are quoted only if a parser would otherwise misread them",
         arguments: [
             ("plain", "plain"), ("true", #""true""#), ("1", #""1""#), ("", #""""#),
             ("1.5", #""1.5""#),
@@ -193,7 +193,7 @@ struct YAMLTests {
         #expect(YAMLWriter.write(.string(text)) == expected + "\n")
     }
 
-    @Test("long strings fold at 80 columns, lists stand under their key")
+    @Test("long strings are folded at 80 columns, and lists are not indented below their key")
     func layout() {
         let message =
             "the HPA was unable to compute the replica count: failed to get cpu utilization: unable to get"
@@ -217,8 +217,7 @@ struct YAMLTests {
         #expect(YAMLWriter.write(value) == expected)
     }
 
-    @Test(
-        "every YAML of the recordings is read and written unchanged")
+    @Test("every recorded YAML document survives a round trip unchanged")
     func truth() throws {
         var compared = 0
         for name in try Recordings.names(in: "console") {

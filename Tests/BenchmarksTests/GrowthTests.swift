@@ -22,12 +22,12 @@ struct GrowthTests {
         return cluster.simulation.examined - before
     }
 
-    @Test("a Deployment of 2,000 pods with a Service is at most ten times the work of 200")
+    @Test("a Deployment with a Service needs at most ten times the work for 2,000 pods as for 200")
     func pods() throws {
         #expect(try work(nodes: 21, pods: 2000) <= 10 * work(nodes: 21, pods: 200))
     }
 
-    @Test("four times as many Deployments, Services and budgets are at most five times the work")
+    @Test("four times the Deployments, Services and budgets need at most five times the work")
     func applications() throws {
         let workload = Workload.applications
         #expect(try workload.cost(size: 80).examined <= 5 * workload.cost(size: 20).examined)
@@ -59,7 +59,7 @@ struct GrowthTests {
         }
     }
 
-    @Test("objects that are created one after another share what they have in common")
+    @Test("objects that are created in sequence share the memory of their equal parts")
     func sharedParts() throws {
         let cluster = try Cluster(simulation: Simulation(seed: 1), topology: .document)
         try cluster.boot()
@@ -95,7 +95,7 @@ struct GrowthTests {
         }
     }
 
-    @Test("a list of a Service's EndpointSlices follows their labels, and looks at no others")
+    @Test("listing a Service's EndpointSlices reflects label changes, and examines no other slices")
     func listByIndexedLabel() throws {
         let cluster = try Cluster(simulation: Simulation(seed: 1), topology: .document)
         try cluster.boot()
@@ -142,13 +142,13 @@ struct GrowthTests {
             ]
             try await cluster.admin.create(set)
             try await cluster.simulation.sleep(for: .seconds(2))
-            // A burst of 100 requests and 100 a second, of which a few write Events.
+            // The rate limit is a burst of 100 requests and then 100 a second. A few of the requests write Events.
             let count = try await cluster.admin.list(Pod.self, namespace: "default").items.count
             #expect(200...300 ~= count)
         }
     }
 
-    @Test("a thousand machines have addresses and pod blocks of their own")
+    @Test("each of a thousand machines has a unique address and pod CIDR")
     func addresses() {
         let topology = Topology(nodeCount: 1000)
         #expect(Set(topology.nodes.map(\.address)).count == 1000)
@@ -158,7 +158,7 @@ struct GrowthTests {
     }
 
     @Test(
-        "ten times the objects are at most twelve times the work",
+        "ten times as many objects need at most twelve times the work",
         arguments: [Workload.claims, .roles, .orphans].map(\.name))
     func tenTimes(name: String) throws {
         let workload = try #require(Workload.all.first { $0.name == name })

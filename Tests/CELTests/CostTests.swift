@@ -33,7 +33,7 @@ struct CostTests {
     }
 
     @Test(
-        "operators",
+        "operators have the cost that a real API server estimates",
         arguments: [
             ("true", 0), ("self.i > 0", 3), ("self.i == 1", 2), ("self.t == 'abc'", 3),
             ("self.t == self.u", 44), ("self.t + self.u == 'a'", 445),
@@ -49,7 +49,7 @@ struct CostTests {
     func operators(_ source: String, _ cost: Double) throws { try check(source, cost) }
 
     @Test(
-        "macros",
+        "macros have the cost that a real API server estimates",
         arguments: [
             ("self.m.all(y, true)", 153), ("self.m.all(y, y == 'a')", 253),
             ("self.m.exists(y, true)", 203), ("self.m.exists_one(y, true)", 104),
@@ -65,7 +65,7 @@ struct CostTests {
     func macros(_ source: String, _ cost: Double) throws { try check(source, cost) }
 
     @Test(
-        "functions",
+        "functions have the cost that a real API server estimates",
         arguments: [
             ("self.t.contains(self.u)", 16_004), ("self.t.startsWith(self.u)", 404),
             ("self.t.matches('abcdefgh')", 84), ("self.t.find('abcdefgh') == 'a'", 85),

@@ -3,10 +3,10 @@ import CEL
 import TestSupport
 import Testing
 
-/// The language by examples: an expression, and what it comes to.
+/// Tests the language with pairs of an expression and its result.
 @Suite("CEL", .contained)
 struct LanguageTests {
-    /// What `source` evaluates to, written as `%s` of a format; or what is wrong with it.
+    /// Evaluates `source`, and returns the result formatted with `%s`, or the error message.
     private func outcome(_ source: String, budget limit: Int = 100_000) -> String {
         let spec: Value = [
             "replicas": 3, "name": "web-1", "labels": ["app": "web", "tier": "front"],
@@ -29,7 +29,7 @@ struct LanguageTests {
     }
 
     @Test(
-        "operators and their precedence",
+        "CEL operators give the expected results and respect precedence",
         arguments: [
             ("1 + 2 * 3 - 4 / 2 % 3", "5"), ("-(2 + 3)", "-5"), ("!true || true", "true"),
             ("1 < 2 && 2u <= 2u && 'a' < 'b' && 1.5 > 1.0", "true"),
@@ -52,7 +52,7 @@ struct LanguageTests {
     }
 
     @Test(
-        "macros",
+        "CEL macros give the expected results",
         arguments: [
             ("has(spec.replicas) && !has(spec.none)", "true"),
             ("spec.ports.all(p, p.port > 0)", "true"),
@@ -74,7 +74,7 @@ struct LanguageTests {
     }
 
     @Test(
-        "functions",
+        "CEL functions give the expected results",
         arguments: [
             ("size('aé') + size([1]) + {'a': 1}.size()", "4"),
             ("[3, 1, 2].sort() + [2, 1].reverse()", "[1, 2, 3, 1, 2]"),
@@ -170,7 +170,7 @@ struct LanguageTests {
                 == ["Syntax error: no viable alternative at input '.'"])
     }
 
-    @Test("an issue is shown with its place")
+    @Test("a compile error shows its line and column")
     func places() throws {
         let type = ObjectType(name: "object") { $0 == "x" ? .init(name: "x", type: .int) : nil }
         let issues = try #require(throws: CompileIssues.self) {
@@ -223,7 +223,7 @@ struct LanguageTests {
         #expect(outcome(terms) == "true")
     }
 
-    @Test("invalid expressions do no harm")
+    @Test("malformed expressions cause a compile error, not a crash")
     func garbage() {
         for source in [
             "", "(", "1 +", "a.", "'x", "\"\\q\"", "`", "a ? b", "{1:}", "[,]", "}", "#",

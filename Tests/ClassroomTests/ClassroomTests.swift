@@ -6,7 +6,7 @@ import Testing
 
 @Suite("The classroom's rules", .contained)
 struct ClassroomTests {
-    @Test("after ten wrong codes an address waits a minute, even with the right one; others do not")
+    @Test("ten wrong codes lock out only that address for a minute, even with the right code")
     func guessing() throws {
         var login = ClassLogin()
         let code = ClassLogin.newCode()
@@ -25,7 +25,7 @@ struct ClassroomTests {
     }
 
     @Test(
-        "a name cannot leave the class's folder",
+        "a learner name that is unsafe as a folder name is refused",
         arguments: ["", " ", "..", ".\u{301}", "a/b", "a/\u{301}b", "a\0", "\u{1B}[2J"])
     func names(name: String) { #expect(throws: Refusal.self) { try ClassLogin.name(name) } }
 
@@ -41,7 +41,7 @@ struct ClassroomTests {
         #expect(verdicts(share: 1).prefix(2).map { "\($0)".prefix(3) } == ["int", "end"])
     }
 
-    @Test("when old output is dropped, the rest still belongs to its terminal")
+    @Test("dropping old output keeps the marker that assigns the rest to its terminal")
     func keptMark() {
         var memory = ScreenMemory()
         memory.add("a\n\u{1B}]7770;one\u{7}b\n\u{1B}]7770;two\u{7}".utf8)

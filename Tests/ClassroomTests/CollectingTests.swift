@@ -25,7 +25,7 @@ struct CollectingTests {
             classFolder: lesson.path, learners: [], library: lesson.settings.library)
     }
 
-    /// Saves a proof of lab 7 as Ann's session does. Its text is its number.
+    /// Saves a proof of lab 7 as Ann's session would. The file contains only the step number.
     private func finish(step: Int) throws {
         let name = "1-\(step)-steps-\(step)-points-\(step * 2).proof"
         try lesson.write("\(step)", to: "learners/Ann/attempts/07-ambassador/" + name)
@@ -57,7 +57,7 @@ struct CollectingTests {
     }
 
     @Test(
-        "a best attempt that cannot be put into `hand-ins` at the start is reported once, and put there later"
+        "a failure to save the best attempt in `hand-ins` at startup is reported once, and retried"
     )
     mutating func postponed() throws {
         try lesson.write("proof", to: "attempts/Ann/07/0001_3-of-15-points_1-steps.txt")
@@ -72,7 +72,7 @@ struct CollectingTests {
         #expect(lesson.text("hand-ins/Ann/07.txt") == "proof")
     }
 
-    @Test("the best proof of a seat's folder is taken once, and a drill is not")
+    @Test("the best proof in a seat's folder is collected once, and drills are ignored")
     mutating func collecting() throws {
         try finish(step: 1)
         _ = collector.receive(Lesson.proof("1", points: 2, steps: 1), from: "Ann")
@@ -86,7 +86,7 @@ struct CollectingTests {
         #expect(lesson.names("attempts/Ann/07").count == 2)
     }
 
-    @Test("the work at a seat's open step is collected while the hand-ins are open")
+    @Test("work on a learner's unfinished step is collected while hand-ins are open")
     mutating func openStep() throws {
         try finish(step: 1)
         let seal = [
@@ -103,7 +103,7 @@ struct CollectingTests {
         #expect(lesson.text("hand-ins/Ann/07.txt") == session + "learner Ann\n")
     }
 
-    @Test("work after the close is neither taken nor collected until the hand-ins are open again")
+    @Test("work done after hand-ins close is not accepted or collected until they reopen")
     mutating func closed() throws {
         try finish(step: 1)
         let count = lesson.settings.seatFolder(of: "Ann").proofCount(of: "07-ambassador")
@@ -118,7 +118,7 @@ struct CollectingTests {
         #expect(lesson.text("hand-ins/Ann/07.txt") == "2")
     }
 
-    /// A proof of the first step of lab 0. Without `seed`, it has the lab's own.
+    /// Returns a proof of the first step of lab 0. A nil `seed` selects the lab's default seed.
     private func firstStep(seed: UInt64?) throws -> String {
         let library = lesson.settings.library
         let lab = try library.lab("0")
@@ -185,7 +185,7 @@ struct CollectingTests {
         #expect(rows[1].list("notes") == ["nothing handed in"])
     }
 
-    @Test("a file that is no proof of one of the class's labs is refused")
+    @Test("an uploaded file is refused unless it is a proof of one of the class's labs")
     func notAProof() {
         for text in ["", "hello", "kubarium-session 4\n@1 . lab drill-7-1-a9f3c1\nend\n"] {
             #expect(throws: Refusal.self) { try upload(text) }

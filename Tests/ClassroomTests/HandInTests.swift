@@ -13,7 +13,7 @@ import Testing
 
 @Suite("Hand-ins", .contained)
 struct HandInTests {
-    @Test("every hand-in is kept, and the best counts, also after a restart")
+    @Test("every hand-in is kept, and the best one is graded, even after a restart")
     func best() throws {
         let lesson = try Lesson()
         var collector = HandInCollector(classFolder: lesson.path, learners: [])
@@ -98,7 +98,7 @@ struct HandInTests {
         #expect(lesson.names("") == ["attempts", "hand-ins", "learners"])
     }
 
-    @Test("a better hand-in replaces a file of unknown points only after that is judged")
+    @Test("a better hand-in replaces an ungraded one only after the old one has been graded")
     func replacing() throws {
         let lesson = try Lesson()
         try lesson.write("old", to: "hand-ins/Ann/07.txt")

@@ -14,7 +14,7 @@ final class Lesson {
 
     let path = FileManager.default.temporaryDirectory.path + "/class-" + UUID().uuidString
 
-    /// Empty, or a copy of the folder that release 2 has written.
+    /// Creates an empty folder, or a copy of the folder that release 2 wrote.
     init(release2: Bool = false) throws {
         guard release2 else { return }
         try FileManager.default.copyItem(

@@ -28,7 +28,7 @@ struct PollTests {
         }
     }
 
-    @Test("spellings of one answer share a row, and a choice without a vote has a row too")
+    @Test("equivalent answers share a row of the tally, and choices without votes are listed too")
     func spellings() throws {
         var yesOrNo = try poll(0, right: ["no"], wrong: [["yes"]])
         #expect(try rows(&yesOrNo, after: ["No.", "n", "不会"]) == ["yes=0", "no=3"])
@@ -36,7 +36,7 @@ struct PollTests {
         #expect(try rows(&number, after: ["10", "2", "0", "2"]) == ["0=1", "2=2", "10=1"])
     }
 
-    @Test("the tally has no word that a learner has made up")
+    @Test("a poll's tally does not show free text that a learner has typed")
     func ownWords() throws {
         var colour = try poll(1, right: ["blue", "蓝色"], wrong: [["red"], ["green"]])
         #expect(
@@ -45,7 +45,7 @@ struct PollTests {
             ])
     }
 
-    @Test("nobody learns the tally while answers are taken, or the answer before it is revealed")
+    @Test("a poll hides its tally until it closes, and the right answer until it is revealed")
     func secrets() throws {
         var poll = try poll(0, right: ["no"], wrong: [["yes"]])
         try poll.take("yes", from: "Ann")

@@ -16,7 +16,7 @@ struct RestartTests {
         do { return "accepted: \(try body())" } catch { return "\(error)" }
     }
 
-    @Test("keys, certificate, seats, lab and message come back, and only the owner can read them")
+    @Test("a restart restores keys, certificate, seats, lab and message from owner-only files")
     func restart() throws {
         let lesson = try Lesson()
         var record = try ClassFolder(lesson.path).load(Migrator())
@@ -37,7 +37,7 @@ struct RestartTests {
         #expect(file[.posixPermissions] as? Int == 0o600)
     }
 
-    @Test("another address, or a certificate near its end, gets a new certificate")
+    @Test("a new certificate is issued if the address changes or the old one expires soon")
     func certificates() throws {
         var record = ClassRecord()
         let now = Date()
@@ -60,7 +60,7 @@ struct RestartTests {
     }
 
     @Test(
-        "a learner whose name has other accents is told the seat's name, and gets a seat of her own",
+        "a learner whose name differs only in accents is told of the existing seat, and can get a new one",
         arguments: [false, true])
     func namesakes(isFreed: Bool) throws {
         var record = ClassRecord()
@@ -73,7 +73,7 @@ struct RestartTests {
         #expect(record.seat(called: "lê thị thủy")?.name == "Lê Thị Thủy")
     }
 
-    @Test("more time counts from a learner's end or from now, until the reports are out")
+    @Test("extra exam time starts at the deadline or now, and is refused after the reports")
     func moreTime() throws {
         let lesson = try Lesson()
         var record = try ClassFolder(lesson.path).load(Migrator())
@@ -92,7 +92,7 @@ struct RestartTests {
         #expect(refusal { try exam.give(5, to: "Ann", now: 1000) }.contains("exam is over"))
     }
 
-    @Test("an exam in a record of release 4 has its report at its end")
+    @Test("an exam that release 4 saved releases its report when the exam ends")
     func earlierExam() throws {
         let text =
             #"{"exam": {"end": 600, "paper": {"level": 1, "minutes": 10, "tasks": 1, "word": "w"}}}"#
@@ -115,7 +115,7 @@ struct RestartTests {
         #expect(record.seat(for: [token]) == nil)
     }
 
-    @Test("the teacher's lab is due at each seat until its session has opened it")
+    @Test("a lab that the teacher assigns stays pending for a seat until that seat opens it")
     func dueLab() throws {
         var record = ClassRecord()
         _ = try record.claim("Ann")
@@ -136,7 +136,7 @@ struct RestartTests {
     }
 
     @Test(
-        "a record that cannot be used is refused and kept",
+        "an unusable class record is refused, and its file is kept",
         arguments: [("{\"version\": 2, \"ke", "is damaged"), ("{\"version\": 3}", "has version 3")])
     func damage(text: String, reason: String) throws {
         let lesson = try Lesson()

@@ -23,7 +23,7 @@ struct EventCorrelatorTests {
         #expect(second?.first == start)
     }
 
-    @Test("similar events are combined from the tenth distinct message on")
+    @Test("similar events are combined, starting with the tenth distinct message")
     func similar() {
         var correlator = EventCorrelator()
         let told = (1...12).compactMap { correlator.observe(key("pod \($0)"), at: start) }

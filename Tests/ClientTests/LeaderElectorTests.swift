@@ -53,7 +53,7 @@ struct LeaderElectorTests {
         try await simulation.sleep(for: .seconds(seconds))
     }
 
-    @Test("the first to come leads, renews every five seconds, and says so once")
+    @Test("the first candidate leads, renews every five seconds, and records one event")
     func renewal() throws {
         try simulation.run { [self] in
             let first = Candidate("a", server)
@@ -74,7 +74,7 @@ struct LeaderElectorTests {
         }
     }
 
-    @Test("when the leader dies another begins once the lease is over, not before")
+    @Test("when the leader dies, another candidate takes over only after the lease expires")
     func sudden() throws {
         try simulation.run { [self] in
             let first = Candidate("a", server)
@@ -127,7 +127,7 @@ struct LeaderElectorTests {
         }
     }
 
-    @Test("a leader that finds another's name in the lease gives up, and leaves it alone")
+    @Test("a leader that finds another holder in the lease stops, and does not modify the lease")
     func robbed() throws {
         try simulation.run { [self] in
             let first = Candidate("a", server)

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("WorkQueue", .contained)
 struct WorkQueueTests {
-    @Test("an item added while processing is processed once more")
+    @Test("an item that is added while it is being processed is processed again")
     func addedWhileProcessing() throws {
         let simulation = Simulation(seed: 1)
         let queue = WorkQueue<String>(simulation)
@@ -26,7 +26,7 @@ struct WorkQueueTests {
         #expect(taken == ["a", "b", "a"])
     }
 
-    @Test("failures come back later each time")
+    @Test("a failed item is retried with increasing delays")
     func rateLimited() throws {
         let simulation = Simulation(seed: 1)
         let queue = WorkQueue<String>(simulation)

@@ -48,7 +48,7 @@ struct ClaimedVolumeTests {
         ]
     }
 
-    @Test("the next pod finds what a pod wrote; a recycled volume is empty and available")
+    @Test("a volume keeps its data between pods; a recycled volume is empty and available")
     func life() throws {
         let simulation = Simulation(seed: 5)
         let cluster = try Cluster(simulation: simulation, topology: Topology(nodeCount: 2))

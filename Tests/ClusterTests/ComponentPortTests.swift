@@ -20,7 +20,7 @@ struct ComponentPortTests {
         try cluster.boot()
     }
 
-    /// The answer to `path` at a port of the master, asked on the master itself.
+    /// Requests `path` from a local port on the master, and returns the response.
     private func get(
         _ path: String, port: Int, as chain: [[UInt8]] = [], headers: String = ""
     ) throws -> String {
@@ -38,7 +38,7 @@ struct ComponentPortTests {
         }
     }
 
-    @Test("their health endpoints need no credentials, but listen only on the master's loopback")
+    @Test("component health endpoints need no credentials, but listen only on loopback")
     func health() throws {
         for (path, checks) in [
             "healthz": "[+]leaderElection ok\n", "livez": "[+]ping ok\n",
@@ -63,7 +63,7 @@ struct ComponentPortTests {
         }
     }
 
-    @Test("their metrics show their work to authorized users")
+    @Test("authorized users can read metrics that reflect each component's work")
     func metrics() throws {
         let admin = try #require(cluster.pki.client("admin")).chain
         let scheduled = try cluster.simulation.run { [client = cluster.admin] in

@@ -10,7 +10,7 @@ import Testing
 
 @Suite("A cluster without nodes", .contained)
 struct ControlPlaneOnlyTests {
-    @Test("its controllers work, and pods stay as they were written")
+    @Test("in a cluster without nodes, controllers run and pods stay Pending")
     func pods() throws {
         let simulation = Simulation(seed: 1)
         let cluster = try Cluster(simulation: simulation, topology: Topology(nodeCount: 0))
@@ -37,7 +37,7 @@ struct ControlPlaneOnlyTests {
         #expect(pods.allSatisfy { $0.spec.nodeName == nil && $0.status.conditions.isEmpty })
     }
 
-    @Test("it accepts the address ranges and the authorization mode of a client's test set-up")
+    @Test("a cluster accepts custom address ranges and a custom authorization mode")
     func chosenRanges() throws {
         var topology = Topology(nodeCount: 1)
         try topology.useServiceNetwork(IPv4Block(IPv4Address(10, 0, 0, 0), prefixLength: 24))
@@ -52,7 +52,7 @@ struct ControlPlaneOnlyTests {
             transport: cluster.transport(from: cluster.controlPlane.network),
             simulation: simulation, userAgent: "test")
         #expect(throws: Status.self) { try simulation.run { try await nobody.list(Pod.self) } }
-        // RBAC would let the scheduler's user read no Secret.
+        // With RBAC, the scheduler's user could not read Secrets.
         let anybody = cluster.client("scheduler", userAgent: "test")
         _ = try simulation.run { try await anybody.list(Secret.self) }
         let (service, dns, pods, node) = try simulation.run {

@@ -9,7 +9,7 @@ import Testing
 struct DefinitionNamesTests {
     private static let path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
-    @Test("a definition whose kind is taken is served once the other one is deleted")
+    @Test("a CRD with a conflicting kind is served once the other CRD is deleted")
     func releasedName() throws {
         let cluster = try Cluster(simulation: Simulation(seed: 1), topology: .document)
         try cluster.boot()

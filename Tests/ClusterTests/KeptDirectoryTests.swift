@@ -9,7 +9,7 @@ import Testing
 
 @testable import Cluster
 
-/// A directory that goes away with the test.
+/// A directory that is deleted when the test ends.
 final class ScratchDirectory: Sendable {
     let url: URL
 
@@ -25,7 +25,7 @@ final class ScratchDirectory: Sendable {
 
 @Suite("A kept data directory", .contained)
 struct KeptDirectoryTests {
-    /// What has to be the same after a power cut.
+    /// The state that is compared before and after a power cut.
     private struct Snapshot {
         var now: SimulatedInstant
         var pods: [Pod]

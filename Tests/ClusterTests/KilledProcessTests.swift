@@ -6,7 +6,7 @@ import Testing
 @Suite("A killed process", .contained)
 struct KilledProcessTests {
     /// The test checks only the objects reported before the kill, so its result does not depend on timing.
-    @Test("loses no object that it has reported as created")
+    @Test("a killed process loses no object that it has reported as created")
     func kill() throws {
         let root = try ScratchDirectory()
         var acknowledged: [String] = []
@@ -38,7 +38,7 @@ struct KilledProcessTests {
     ) throws -> [String] {
         let (process, input, output) = try start(in: directory)
         let lines = names.map { "kubectl create configmap \($0)\n" }.joined()
-        // All of it fits into the pipe's 64 KiB.
+        // The input fits into the pipe's 64 KiB buffer, so this write does not block.
         try input.write(contentsOf: Data(lines.utf8))
         var text = ""
         while Self.created(in: text).count < count {

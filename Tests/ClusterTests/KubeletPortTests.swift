@@ -43,7 +43,7 @@ struct KubeletPortTests {
         }
     }
 
-    @Test("it serves its health through the node proxy, with or without the port number")
+    @Test("the node proxy reaches the kubelet's health endpoint, with or without a port number")
     func health() throws {
         #expect(try get("/healthz") == (200, "ok"))
         #expect(try get("/healthz/syncloop", of: Self.node + ":10250") == (200, "ok"))
@@ -51,7 +51,7 @@ struct KubeletPortTests {
         #expect(try get("/nothing") == (404, "404 page not found\n"))
     }
 
-    @Test("it lists the pods that are bound to the node")
+    @Test("the kubelet's port lists the pods that are bound to the node")
     func pods() throws {
         let text = try get("/pods").1
         let list = try JSONParser.parse(Array(text.utf8))
@@ -68,7 +68,7 @@ struct KubeletPortTests {
         #expect(configuration["kubeletconfig"]["clusterDNS"].array == ["10.96.0.10"])
     }
 
-    @Test("its metrics count the running pods and containers, and the results of probes")
+    @Test("the kubelet's metrics count running pods, running containers and probe results")
     func metrics() throws {
         let lines = try get("/metrics").1.split(separator: "\n").map(String.init)
         let bound = try cluster.simulation.run { [client = cluster.admin] in
@@ -88,7 +88,7 @@ struct KubeletPortTests {
         #expect(try get("/stats/summary").0 == 501)
     }
 
-    @Test("it serves the node's log files and a container's log")
+    @Test("the kubelet serves the node's log files and a container's log")
     func logs() throws {
         let files = try #require(cluster.node(Self.node)).files
         try files.makeDirectory("/var/log/<b>", withParents: true)
@@ -113,7 +113,7 @@ struct KubeletPortTests {
                 == (400, "container x is not valid for pod \(name)\n"))
     }
 
-    @Test("anonymous clients are refused; unauthorized ones are told the missing permission")
+    @Test("the kubelet refuses anonymous clients, and tells others which permission they lack")
     func access() throws {
         let network = cluster.controlPlane.network
         let chain = try #require(cluster.pki.kubelet("server6-node2")).chain

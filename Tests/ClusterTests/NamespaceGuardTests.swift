@@ -10,7 +10,7 @@ struct NamespaceGuardTests {
         NamespaceGuard(namespace: "own").refusal(of: APIRequest(method: method, path: path)) == nil
     }
 
-    @Test("of all served resources, only those in the lab's namespace can be written")
+    @Test("the namespace guard allows writes only to resources in the lab's namespace")
     func everyResource() {
         for resource in ResourceCatalog.shared.resources
         where !resource.name.hasPrefix("selfsubject") {

@@ -34,7 +34,7 @@ struct RefusedPodTests {
     }
 
     @Test(
-        "their controller slows down, and requests are answered meanwhile",
+        "a controller slows down if a node rejects its pods, and the API stays responsive",
         arguments: zip(["Deployment", "ReplicaSet", "StatefulSet"], [0, 1, 2]))
     func refused(kind: String, refusal: Int) throws {
         let cluster = try Self.booted.get()

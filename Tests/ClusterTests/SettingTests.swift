@@ -35,7 +35,7 @@ struct SettingTests {
         #expect(cluster.simulation.gaps.entries() == [])
     }
 
-    @Test("docs/reference/settings.md lists the tables")
+    @Test("docs/reference/settings.md matches the tables of settings")
     func page() throws {
         func list(_ keys: [String]) -> String {
             keys.sorted().map { "`\($0)`" }.joined(separator: ", ")

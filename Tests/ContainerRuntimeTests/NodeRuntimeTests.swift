@@ -58,7 +58,7 @@ struct NodeRuntimeTests {
         }
     }
 
-    @Test("the environment is PATH, HOSTNAME, the pod's variables, HOME")
+    @Test("a container's environment has PATH, HOSTNAME, the pod's variables and HOME, in order")
     func environmentOrder() throws {
         let fixture = try RuntimeFixture()
         let simulation = fixture.simulation

@@ -13,7 +13,7 @@ struct ScriptedProgram: Program {
     func run(_ process: Process) async -> Int32 { await body(process) }
 }
 
-/// One node's runtime with a busybox of a few programs.
+/// One node's runtime, with a busybox image that has only a few programs.
 struct RuntimeFixture {
     let simulation = Simulation(seed: 7)
     let runtime: NodeRuntime

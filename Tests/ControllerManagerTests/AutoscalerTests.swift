@@ -24,7 +24,7 @@ struct AutoscalerTests {
     }
 
     @Test(
-        "the number of pods is computed from their usage relative to their requests",
+        "an autoscaler computes the replica count from the pods' usage relative to their requests",
         arguments: [
             (3, [450, 450, 450], 60, 5, 90),  // 3 * 90 / 60 = 4.5
             (3, [320, 320, 320], 60, 3, 64),  // within the 10% tolerance
@@ -41,7 +41,7 @@ struct AutoscalerTests {
         #expect(calculator.proposal(resource: "memory", utilization: target) == nil)
     }
 
-    @Test("a metric of one container needs no request of the other containers")
+    @Test("a metric for one container works even if the other containers have no requests")
     func oneContainer() {
         var pod = Pod(namespace: "default", name: "p")
         pod.value["spec"] = [
@@ -124,7 +124,7 @@ struct AutoscalerTests {
         #expect(Self.calculator(2, uses: []).proposal(average: 100) == nil)
     }
 
-    /// The sizes that an autoscaler chooses, one after another, for proposals at these seconds.
+    /// Returns the replica count that an autoscaler chooses after each proposal, made at the given second.
     private static func sizes(
         from first: Int, _ proposals: [(replicas: Int, second: Int)], behavior: Value? = nil,
         downscaleWindow: Duration = Defaults.downscaleWindow
@@ -144,7 +144,7 @@ struct AutoscalerTests {
         }
     }
 
-    @Test("without a behavior it grows to four pods or doubles, and shrinks after five minutes")
+    @Test("without `behavior`, an autoscaler doubles or grows to 4, and shrinks after five minutes")
     func patience() {
         let proposals = [(50, 0), (50, 15), (2, 30), (2, 310), (2, 330)]
         #expect(Self.sizes(from: 1, proposals) == [4, 8, 16, 16, 2])
@@ -157,7 +157,7 @@ struct AutoscalerTests {
         #expect(Self.sizes(from: 1, proposals, behavior: behavior) == [5, 10, 10, 10])
     }
 
-    @Test("the controller manager's window for scaling down replaces the five minutes")
+    @Test("the controller manager's downscale window overrides the default of five minutes")
     func shorterWindow() {
         let proposals = [(2, 0), (2, 20), (2, 40)]
         #expect(Self.sizes(from: 10, proposals, downscaleWindow: .seconds(30)) == [10, 10, 2])

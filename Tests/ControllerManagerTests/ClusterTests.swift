@@ -46,7 +46,7 @@ struct ClusterTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a quota for a custom resource counts what was there before it")
+    @Test("a new quota for a custom resource counts the objects that already exist")
     func customQuota() throws {
         try TestCluster().run { cluster in
             _ = try await cluster.admin.value(
@@ -86,7 +86,7 @@ struct ClusterTests {
         }
     }
 
-    @Test("a service's endpoints are its ready pods, in both forms")
+    @Test("a Service's ready pods are listed in its Endpoints and its EndpointSlices")
     func endpoints() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -116,7 +116,7 @@ struct ClusterTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a silent node becomes Unknown after 50 s; its pods leave service and are evicted")
+    @Test("a silent node becomes Unknown after 50 s; its pods stop serving and are evicted")
     func nodeFailure() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

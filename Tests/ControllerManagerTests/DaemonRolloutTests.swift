@@ -86,7 +86,7 @@ struct DaemonRolloutTests {
         #expect(rollout.excess(started).map(\.metadata.name) == ["a1"])
     }
 
-    @Test("an unready old pod always gets a replacement, which then stays as the only pod")
+    @Test("an unready old pod is always replaced, and only the replacement remains")
     func broken() {
         let rollout = rollout(surge: 1, unavailable: 0)
         let step = rollout.step([

@@ -38,7 +38,7 @@ struct DisruptionTests {
         #expect(plan.allowed == allowed)
     }
 
-    @Test("a pod that was evicted but is still there does not count twice")
+    @Test("an evicted pod uses up the disruption budget until its disruptedPods entry expires")
     func disrupted() {
         var budget = PodDisruptionBudget(namespace: "default", name: "b")
         budget.value["spec"] = ["minAvailable": 2]

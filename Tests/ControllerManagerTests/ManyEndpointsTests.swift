@@ -28,7 +28,7 @@ struct ManyEndpointsTests {
         return ServiceEndpoints(service: service, pods: pods.compactMap(Backend.init))
     }
 
-    /// The slices for these pods; new ones get a name, as from the server.
+    /// Returns the slices for these pods, and names the new slices as the API server would.
     private func slices(_ numbers: some Sequence<Int>, over present: [EndpointSlice] = [])
         -> [EndpointSlice]
     {
@@ -60,7 +60,7 @@ struct ManyEndpointsTests {
                 var wanted = EndpointSliceReconciler.slices(backends(numbers), over: present) { _ in
                     nil
                 }
-                // Without an owner and a Service, no controller touches them.
+                // Controllers ignore these slices, because they have no owner and no Service.
                 for index in wanted.indices { wanted[index].metadata.ownerReferences = [] }
                 try await SliceWriter(client: cluster.admin).apply(wanted, over: present)
                 return try await cluster.admin.list(

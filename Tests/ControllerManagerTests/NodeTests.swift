@@ -9,7 +9,7 @@ import Testing
 /// What the controllers write on nodes.
 @Suite("Nodes", .contained)
 struct NodeTests {
-    @Test("nodes of larger clusters may keep Secrets for longer")
+    @Test("the TTL annotation of nodes grows with the size of the cluster")
     func timeToLive() throws {
         #expect([1, 100, 101, 5000].map { NodeTTL.seconds(nodeCount: $0) } == [0, 0, 15, 300])
         try TestCluster().run { cluster in
@@ -40,7 +40,7 @@ struct NodeTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a node that found no free range gets the one of a node that is deleted")
+    @Test("a node that is waiting for a pod CIDR gets the CIDR of a deleted node")
     func rangeAfterWaiting() throws {
         let cluster = try TestCluster(podRanges: (0..<3).map { "10.244.\($0).0/24" })
         try cluster.run { cluster in
@@ -95,7 +95,7 @@ struct NodeTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a terminating pod on a node that does not answer stays until the node is out of service")
+    @Test("a terminating pod on an unreachable node stays until the node is out of service")
     func outOfService() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

@@ -19,12 +19,12 @@ struct OrderedWorkloadTests {
         return set
     }
 
-    /// As `kubectl get po` would show it at that moment.
+    /// Returns the sorted pod names, as `kubectl get po` would list them now.
     private static func names(_ cluster: TestCluster) async throws -> [String] {
         try await cluster.pods("app=kubia").map(\.metadata.name).sorted()
     }
 
-    @Test("pods are created and deleted in order, with their own names, labels and claims")
+    @Test("a StatefulSet creates and deletes pods in order, each with its name, labels and claims")
     func statefulSet() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -213,7 +213,7 @@ struct OrderedWorkloadTests {
     }
 
     @Test(
-        "after years without a job the latest time is found at once",
+        "a CronJob that has missed years of runs finds its latest scheduled time at once",
         arguments: [
             ("* * * * *", "2026-12-18T05:19:00Z"), ("0 9 * * 1-5", "2026-12-17T09:00:00Z"),
             ("0,1 0 1 1 *", "2026-01-01T00:01:00Z"), ("*/5 8 1 3 *", "2026-03-01T08:55:00Z"),
@@ -248,7 +248,7 @@ struct OrderedWorkloadTests {
                 var job = Self.cronJob(
                     name,
                     ["concurrencyPolicy": .string(policy), "suspend": .bool(suspended)])
-                // Its pods run on.
+                // Without the annotations, the Job's pods keep running.
                 job.value["spec"]["jobTemplate"]["spec"]["template"]["metadata"]["annotations"] =
                     nil
                 return job

@@ -21,7 +21,7 @@ struct PriorityTests {
         try await cluster.pods().first { $0.metadata.name == name }?.spec.nodeName
     }
 
-    /// A namespace takes no pods before it has its service account.
+    /// Waits for the default service account, because no pod can be created without it.
     private static func waitForAccount(_ cluster: TestCluster) async throws {
         #expect(
             try await cluster.eventually {

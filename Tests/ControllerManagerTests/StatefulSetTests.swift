@@ -45,7 +45,7 @@ struct StatefulSetTests {
     @Test(
         "a claim's owner follows from the retention policy",
         arguments: [
-            // A pod that the set wants, and one that it does not want any more.
+            // The last two columns are the claim's owner for a current replica and for a scaled-down replica.
             ("Retain", "Retain", nil, nil), ("Delete", "Retain", "set", "set"),
             ("Retain", "Delete", nil, "pod-5"), ("Delete", "Delete", "set", "pod-5"),
         ] as [(String, String, String?, String?)])

@@ -6,7 +6,7 @@ import Testing
 
 @testable import ControllerManager
 
-/// Claims and volumes: how they are bound, and what is reported. Texts as in the recordings.
+/// Tests how claims and volumes are bound, and what is reported. The expected texts come from the recordings.
 @Suite("persistent volumes and claims", .contained)
 struct StorageTests {
     static func volume(
@@ -180,7 +180,7 @@ struct StorageTests {
         }
     }
 
-    @Test("a bound claim whose volume vanishes is lost; a named volume must fit")
+    @Test("a claim binds to a named volume only if it fits, and is Lost if the volume is deleted")
     func losses() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

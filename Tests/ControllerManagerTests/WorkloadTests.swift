@@ -55,7 +55,7 @@ struct WorkloadTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a daemon runs on every node, and a new template replaces it one by one")
+    @Test("a DaemonSet runs a pod on every node, and a new template replaces the pods one by one")
     func daemons() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -161,7 +161,7 @@ struct WorkloadTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a pod that is relabelled leaves its replica set, which makes another")
+    @Test("a relabelled pod leaves its ReplicaSet, which creates a replacement")
     func release() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

@@ -59,7 +59,7 @@ struct CorefileTests {
     }
 
     @Test(
-        "errors have CoreDNS's wording",
+        "Corefile errors have CoreDNS's wording",
         arguments: [
             (
                 ".:53 {\n    proxy . 8.8.8.8\n}",

@@ -38,7 +38,7 @@ struct DownloadTests {
     private let network = StandInNetwork()
 
     @Test(
-        "only addresses of the public Internet pass",
+        "downloads are allowed only from public Internet addresses",
         arguments: [
             ("0.0.0.0", false), ("10.1.2.3", false), ("100.64.0.1", false), ("127.9.9.9", false),
             ("169.254.1.1", false), ("172.16.0.1", false), ("172.31.255.255", false),
@@ -63,7 +63,7 @@ struct DownloadTests {
     }
 
     @Test(
-        "no request follows a redirect to a private address, a user, another port or another scheme",
+        "a redirect is refused if it has a private address, a user name, or another port or scheme",
         arguments: [
             "https://inside.io/", "https://mixed.io/", "https://127.0.0.1/", "https://[::1]/",
             "https://localhost/", "https://printer.local/", "https://ann:secret@store.io/",
@@ -78,7 +78,7 @@ struct DownloadTests {
     }
 
     @Test(
-        "a name that the resolver lacks or blocks is left to a proxy, and refused without one",
+        "a host name that the resolver cannot resolve or blocks works only through a proxy",
         arguments: [[], ["0.0.0.0"]])
     func blockedName(answer: [String]) throws {
         network.names["files.io"] = answer
@@ -89,7 +89,7 @@ struct DownloadTests {
         #expect(network.requests == ["[] https://files.io/a"])
     }
 
-    @Test("a proxy for which curl resolves names gets no unchecked address")
+    @Test("HTTP and socks5h proxies resolve names themselves, but socks5 proxies do not")
     func resolvingProxies() {
         let resolving = ["http://p:1", "p:1", "socks5h://p:1", "socks5://p:1", ""].map {
             ComputerNetwork(environment: ["all_proxy": $0]).hasResolvingProxy
@@ -98,7 +98,7 @@ struct DownloadTests {
     }
 
     @Test(
-        "a name of the local network or of this computer is refused also with a proxy",
+        "a local host name is refused even if a proxy is set",
         arguments: ["10.0.0.7", "127.0.0.1"])
     func privateNameWithProxy(address: String) {
         network.names["files.io"] = [address]
@@ -184,7 +184,7 @@ struct ComputerNetworkTests {
         return reply
     }
 
-    @Test("it asks the proxy for a host without a checked address, whatever no_proxy says")
+    @Test("curl uses the proxy for a host that has no checked address, despite no_proxy")
     func proxy() throws {
         let reply = try get(
             "HTTP/1.0 200 OK\r\n\r\nREQUEST",
@@ -192,7 +192,7 @@ struct ComputerNetworkTests {
         #expect(reply.body.starts(with: "GET http://files.test/a[1] HTTP/1.1".utf8))
     }
 
-    @Test("it names a proxy that refuses the tunnel")
+    @Test("the download error names a proxy that refuses the tunnel")
     func refusingProxy() {
         #expect(throws: DownloadFailure.proxyFailed) {
             try get(
@@ -202,7 +202,7 @@ struct ComputerNetworkTests {
     }
 
     @Test(
-        "it takes the CAs from the file that a variable names",
+        "curl reads its CAs from the file in SSL_CERT_FILE or CURL_CA_BUNDLE",
         arguments: ["SSL_CERT_FILE", "CURL_CA_BUNDLE"])
     func authorities(variable: String) {
         #expect(throws: DownloadFailure.untrusted) {
@@ -210,7 +210,7 @@ struct ComputerNetworkTests {
         }
     }
 
-    @Test("it sends a plain GET to the given address, and returns the body unchanged")
+    @Test("curl sends a plain GET to the given address, and returns the body unchanged")
     func request() throws {
         let reply = try get("HTTP/1.0 200 OK\r\n\r\nREQUEST")
         let lines = String(decoding: reply.body, as: UTF8.self).components(separatedBy: "\r\n")
@@ -221,14 +221,14 @@ struct ComputerNetworkTests {
             ])
     }
 
-    @Test("it reports a redirect without following it")
+    @Test("curl reports a redirect without following it")
     func redirect() throws {
         #expect(
             try get("HTTP/1.0 302 Found\r\nLocation: /b\r\n\r\n")
                 == RealReply(status: 302, location: "http://files.test/b"))
     }
 
-    @Test("it gives up on a body without a length that is too large, and on a silent server")
+    @Test("curl gives up on a silent server, and on an oversized body without Content-Length")
     func limits() {
         for size in [1001, 100_000] {
             #expect(throws: DownloadFailure.tooLarge) {

@@ -2,7 +2,7 @@ import Editors
 import TestSupport
 import Testing
 
-/// What keys do to the file is compared with Vim in `Tests/PromptTools`.
+/// `Tests/PromptTools` compares the effect of keys on the file with the real Vim.
 @Suite("vi on a screen", .contained)
 struct ViTests {
     private func vi(
@@ -52,7 +52,7 @@ struct ViTests {
     }
 
     @Test(
-        "a marked paste keeps its indentation under autoindent, also in normal mode",
+        "a bracketed paste keeps its indentation with autoindent, in insert or normal mode",
         arguments: ["i", ""])
     func paste(mode: String) {
         var saved = ""
@@ -66,7 +66,7 @@ struct ViTests {
     }
 
     @Test(
-        "what vi lacks is refused by name",
+        "vi reports commands and options that it does not support",
         arguments: [":!ls\r", ":split\r", ":set foldmethod=indent\r"])
     func refusals(keys: String) {
         #expect(vi("a\n", keys).message.contains("not supported by Kubarium"))
@@ -77,7 +77,7 @@ struct ViTests {
         arguments: ["qaq" + "qa@aq@a", "qaggVGyPq99@a"])
     func limits(keys: String) { #expect(vi("a\n", keys).hasFailed) }
 
-    @Test("seeded random keys never crash it")
+    @Test("random keys never crash vi")
     func randomKeys() {
         let keys = Array(
             "hjklwbeGg0^$dycp><~JxXuU.vV\u{16}oOiaAIrRsS/?nN:%123qm@'\"{}()[]fFtT;,\r\u{1b}\u{1b}\u{1b}\t\u{8}\u{12}你 "

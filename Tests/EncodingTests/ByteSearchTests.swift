@@ -6,7 +6,7 @@ import Testing
 @Suite("Search for bytes", .contained)
 struct ByteSearchTests {
     @Test(
-        "the first occurrence is found, also at either end and inside CR LF",
+        "a byte search finds the first match, even at either end or inside CR LF",
         arguments: [
             ("a=b=c", "=", ["a", "b=c"]), ("aab", "ab", ["a", ""]), ("ab", "ab", ["", ""]),
             ("a\r\nb", "\n", ["a\r", "b"]), ("名：值", "：", ["名", "值"]), ("a", "ab", []),

@@ -32,7 +32,7 @@ struct CompressionTests {
         return String(decoding: try Gzip.expand(bytes, limit: 1 << 20), as: UTF8.self)
     }
 
-    @Test("what another compressor wrote is read, whatever kind of block it chose")
+    @Test("gzip files from another compressor are read, with every block type")
     func foreign() throws {
         #expect(try expand(Self.dynamic) == Self.keys.joined())
         #expect(try expand(Self.fixed) == "kubia-0 kubia-1 kubia-2\n")
@@ -40,7 +40,7 @@ struct CompressionTests {
         #expect(try expand(Self.named) == "a name in the head\n")
     }
 
-    @Test("what is compressed comes back, and repetitions cost little")
+    @Test("compressed data survives a round trip, and repetitive data compresses well")
     func roundTrip() throws {
         let samples: [[UInt8]] = [
             [], [7], Array(0...255), [UInt8](repeating: 0, count: 40_000),
@@ -58,7 +58,7 @@ struct CompressionTests {
             Gzip.compress(Array("123456789".utf8)).suffix(8).prefix(4) == [0x26, 0x39, 0xf4, 0xcb])
     }
 
-    @Test("a damaged file is refused for what is wrong with it")
+    @Test("the error for a damaged gzip file names the damage")
     func damaged() throws {
         let good = Gzip.compress(Array("kubia".utf8))
         func failure(_ bytes: [UInt8], limit: Int = 100) -> Gzip.Failure? {
@@ -85,14 +85,14 @@ struct CompressionTests {
         }
     }
 
-    @Test("no input crashes the reader")
+    @Test("no input crashes the gzip reader")
     func hostile() throws {
         let bytes = try #require(Base64.decode(Self.dynamic))
         for place in 10..<bytes.count {
             for bit in [0, 3, 7] {
                 var damaged = bytes
                 damaged[place] ^= 1 << UInt8(bit)
-                // Either refused, or by luck the same; never a crash.
+                // A damaged file must be rejected or happen to expand to the original length. It must never crash.
                 if let output = try? Gzip.expand(damaged, limit: 1 << 16) {
                     #expect(output.count == Self.keys.joined().utf8.count)
                 }

@@ -15,7 +15,7 @@ struct EncodingTests {
         #expect(Base64.decode(encoded) == Array(plain.utf8))
     }
 
-    @Test("the URL-safe alphabet has no padding and refuses the other's letters")
+    @Test("URL-safe base64 has no padding, and rejects the standard alphabet's symbols")
     func urlSafe() {
         let bytes: [UInt8] = [0xfb, 0xff, 0xfe, 0x01]
         #expect(Base64.encodeURL(bytes) == "-__-AQ")
@@ -26,7 +26,7 @@ struct EncodingTests {
     }
 
     @Test(
-        "a text that is not base64 is refused where it goes wrong",
+        "the error for invalid base64 gives the position of the mistake",
         arguments: [("not base64!", 3), ("Zg=", 3), ("Zg==x", 4), ("Z", 0)])
     func corruption(text: String, offset: Int) {
         guard case .failure(let corruption) = Base64.decoded(text) else {

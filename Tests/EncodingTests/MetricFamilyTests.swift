@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Metrics", .contained)
 struct MetricFamilyTests {
-    @Test("a histogram counts every observation in all buckets that are wide enough")
+    @Test("a histogram's buckets are cumulative")
     func histogram() {
         var family = MetricFamily(
             "wait_seconds", .histogram(bounds: [0.5, 2]), labels: ["who"], help: "How long.")
@@ -23,7 +23,7 @@ struct MetricFamilyTests {
                 """#)
     }
 
-    @Test("a line has no braces without labels, and commas between several")
+    @Test("a metric line separates its labels with commas, and has no braces without labels")
     func labels() {
         var plain = MetricFamily("up", .gauge, help: "Up.")
         plain.set(1)

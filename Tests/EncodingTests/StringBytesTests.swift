@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Strings by their bytes", .contained)
 struct StringBytesTests {
-    /// Every length around the 15 bytes that lie inline, with and without bytes beyond ASCII.
+    /// Strings of lengths below and above the 15-byte inline limit, with and without non-ASCII bytes.
     private static let texts = ["", "é", "e\u{301}", "\0"].flatMap { start in
         (0...33).map { start + String("abcdefghijklmnopqrstuvwxyz0123456789".prefix($0)) }
     }
@@ -43,7 +43,7 @@ struct StringBytesTests {
         }
     }
 
-    @Test("parts are joined with and without a byte before each")
+    @Test("String(joining:) joins parts, with an optional byte before each part")
     func joining() {
         #expect(String(joining: Self.texts) == Self.texts.joined())
         #expect(String(joining: ["etc", "", "é"], each: UInt8(ascii: "/")) == "/etc//é")

@@ -37,7 +37,7 @@ struct TextFileTests {
     }
 
     @Test(
-        "lines end as Unix, Windows and old spreadsheets end them",
+        "lines may end with LF, CR LF or CR",
         arguments: ["a\n\nb", "a\n\nb\n", "a\r\n\r\nb\r\n", "a\r\n\nb", "a\r\rb\r"])
     func lines(text: String) {
         #expect(TextFile.lines(text) == ["a", "", "b"])

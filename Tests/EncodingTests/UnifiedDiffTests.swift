@@ -5,7 +5,7 @@ import Testing
 @Suite("Unified differences", .contained)
 struct UnifiedDiffTests {
     @Test(
-        "differences as diff -u prints them",
+        "a unified diff matches the output of diff -u",
         arguments: [
             ("a\nb\nc\n", "a\nb\nc\n", ""),
             ("a\nb\nc\n", "a\nx\nc\n", "@@ -1,3 +1,3 @@\n a\n-b\n+x\n c\n"),

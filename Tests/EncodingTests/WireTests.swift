@@ -6,7 +6,7 @@ import Testing
 struct WireTests {
     private func fields(_ bytes: [UInt8]) throws -> WireFields { try WireFields(bytes[...]) }
 
-    @Test("the examples of protobuf's own page are read and written")
+    @Test("the examples from the protobuf documentation are decoded and encoded")
     func examples() throws {
         var writer = WireWriter()
         writer.int(1, 150)
@@ -38,7 +38,7 @@ struct WireTests {
         #expect(try !fields([]).bool(2))
     }
 
-    @Test("unknown fields are skipped, and the last of several counts")
+    @Test("unknown fields are skipped, and the last value of a duplicate field wins")
     func skipping() throws {
         // Field 9 as 64 bits, field 8 as 32 bits, then field 1 twice.
         let bytes: [UInt8] =
@@ -46,7 +46,7 @@ struct WireTests {
         #expect(try fields(bytes).int(1) == 2)
     }
 
-    @Test("a field of another type is refused by its number")
+    @Test("reading a field as the wrong wire type throws an error with the field number")
     func wrongType() throws {
         let number = try fields([0x08, 1])
         #expect(throws: WireError.wrongType(1)) { try number.bytes(1) }
@@ -71,7 +71,7 @@ struct WireTests {
         func write(to writer: inout WireWriter) {}
     }
 
-    @Test("nesting is bounded")
+    @Test("the nesting depth of protobuf messages is limited")
     func nesting() throws {
         var bytes: [UInt8] = []
         for _ in 0..<1000 {

@@ -1,6 +1,6 @@
 import Etcd
 
-/// Upstream: etcd tests/common/kv_test.go tests the same and more.
+/// Upstream: etcd's tests/common/kv_test.go covers these cases and more.
 let rangeCases: [ConformanceCase] = [
     ConformanceCase("ranges are half open, prefixes end before the next key") { context in
         for name in ["a", "b", "b1", "b2", "c"] { try await context.put(name, "") }

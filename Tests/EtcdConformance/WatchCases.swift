@@ -150,7 +150,7 @@ extension CaseContext {
         return seen
     }
 
-    /// `put a=1 @2` with the revision counted from `first`.
+    /// Adds `first` to each relative revision in `text`, such as the `@2` in `put a=1 @2`.
     func absolute(_ text: String, _ first: Int64) -> String {
         let words = text.split(separator: " ", omittingEmptySubsequences: false).map { word in
             guard word.hasPrefix("@"), let offset = Int64(word.dropFirst()) else {

@@ -12,7 +12,7 @@ import Testing
     "An etcd that is temporarily unavailable", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct AbsenceTests {
-    /// Lets `action` happen outside, while the simulation waits for answers.
+    /// Runs `action` outside the simulation after `delay`, while the simulation waits for responses.
     private func later(_ delay: Duration, _ action: @escaping @Sendable () -> Void) {
         DispatchQueue.global().asyncAfter(deadline: .now() + delay.inSeconds, execute: action)
     }
@@ -41,7 +41,7 @@ struct AbsenceTests {
                 later(.seconds(10), member.resume)
                 try await write("/paused")
                 member.real.kill9(0)
-                // A write on a connection that is broken, but not known to be, would fail.
+                // Wait until the client notices the broken connection. A write before that would fail.
                 _ = await simulation.outside { try? await Task.sleep(for: .milliseconds(200)) }
                 later(.milliseconds(300), member.restart)
                 try await write("/restarted")

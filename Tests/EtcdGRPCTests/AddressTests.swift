@@ -6,7 +6,7 @@ import Testing
 @Suite("Addresses of etcd", .contained)
 struct AddressTests {
     @Test(
-        "names, numbers and IPv6 with and without a scheme",
+        "an etcd address may have a host name, IPv4 or IPv6, with or without a scheme",
         arguments: [
             ("http://[::1]:2379", "http://[::1]:2379", "::1"),
             ("[fe80::2]:2379", "https://[fe80::2]:2379", "fe80::2"),

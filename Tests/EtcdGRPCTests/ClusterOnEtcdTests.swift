@@ -42,10 +42,10 @@ struct ClusterOnEtcdTests {
         }
     }
 
-    @Test("three members, one killed under load: nothing acknowledged is lost, and it starts again")
+    @Test("a cluster loses no acknowledged write and restarts if one of three members is killed")
     func killed() async throws {
         try await onOwnThread {
-            // By mutual TLS, as `--store-ca`, `--store-cert` and `--store-key` set it up.
+            // Connect with mutual TLS, as configured by `--store-ca`, `--store-cert` and `--store-key`.
             let keys = try EtcdKeys()
             let real = try EtcdProcesses(members: 3, keys: keys)
             let cluster = try Self.boot(real, keys)
@@ -129,7 +129,7 @@ struct ClusterOnEtcdTests {
         }
     }
 
-    @Test("a permission that is missing is named, before anything is written")
+    @Test("a missing etcd permission is reported before anything is written")
     func missingPermission() async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("A cluster on an etcd outside its process", .contained)
 struct ClusterShutDownTests {
-    @Test("warns about what is not saved, and leaves no task when it is shut down")
+    @Test("a cluster on an external etcd warns about unsaved state, and shuts down all its tasks")
     func shutDown() async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()

@@ -43,7 +43,7 @@ struct EtcdLockTests {
         init(_ etcd: OwnEtcd) { self.etcd = etcd }
     }
 
-    /// Why the lock cannot be taken; nil if it is.
+    /// Tries to take the lock. Returns the error, or nil on success.
     private static func take(
         _ lock: EtcdLock, _ onWait: @escaping @Sendable (String) -> Void = { _ in }
     ) throws -> String? {
@@ -79,7 +79,7 @@ struct EtcdLockTests {
         }
     }
 
-    @Test("after a crash the next start waits for the lease, and says so")
+    @Test("after the lock's holder crashes, the next process reports that it waits for the lease")
     func crash() async throws {
         try await onOwnThread {
             let bench = try Bench()
@@ -109,7 +109,7 @@ struct EtcdLockTests {
             let other = try bench.client()
             let own = try bench.client(lock)
             try other.simulation.run {
-                // As if this machine had slept for long.
+                // Give the lock to another process, as if this machine had been suspended for a long time.
                 let name = BytesPayload(Array("host b, process 2, since now".utf8))
                 try await other.put(PutRequest(Self.key, name))
                 for lease in try await other.leases().ids { try await other.revokeLease(lease) }

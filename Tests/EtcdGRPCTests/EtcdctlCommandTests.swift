@@ -6,7 +6,8 @@ import Testing
 /// `kubarium etcdctl` as a process, against our own etcd.
 @Suite("kubarium etcdctl", .contained, .serialized)
 struct EtcdctlCommandTests {
-    @Test("a value comes from standard input, however long", arguments: [0, 6, 300_000])
+    @Test(
+        "etcdctl put reads a value of any length from standard input", arguments: [0, 6, 300_000])
     func standardInput(length: Int) async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()

@@ -13,7 +13,7 @@ import Testing
 struct GarbageTests {
     private let isOver = DispatchSemaphore(value: 0)
 
-    /// Serves an etcd until the test is over; gives its port.
+    /// Serves an etcd until the test ends, and returns its port.
     private func serve(_ keys: EtcdKeys) async throws -> Int {
         try await withCheckedThrowingContinuation { continuation in
             Thread.detachNewThread {

@@ -34,7 +34,7 @@ struct OwnGroupTests {
         }
     }
 
-    @Test("the cluster's group behaves as etcd does to the API server's client")
+    @Test("the API server's client cannot tell the cluster's etcd group from a real etcd")
     func ofACluster() throws {
         let simulation = Simulation(seed: 1)
         let cluster = try Cluster(

@@ -14,7 +14,7 @@ struct PingFilterTests {
     /// A frame of data whose payload looks like a ping.
     private static let data: [UInt8] = [0, 0, 17, 0, 0, 0, 0, 0, 1] + ping
 
-    /// What comes out of `bytes`, given in pieces of `size`.
+    /// Feeds `bytes` to the filter in pieces of `size`, and returns the filter's output.
     private func take(
         _ bytes: [UInt8], piece size: Int, behindPreface: Bool = false, canAnswer: Bool = true
     ) -> (passed: [UInt8], answers: [UInt8]) {

@@ -12,7 +12,7 @@ import Testing
     "RemoteEtcd", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct RemoteEtcdTests {
-    @Test("keys, transactions, watches and leases of a real etcd")
+    @Test("RemoteEtcd handles keys, transactions, watches and leases on a real etcd")
     func everything() async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()
@@ -73,7 +73,7 @@ struct RemoteEtcdTests {
         promise.needs.isEmpty && !newerThan34.contains(promise.description)
     }
 
-    @Test("it passes the etcd conformance cases, all on one cluster")
+    @Test("RemoteEtcd passes the etcd conformance cases, all on one cluster")
     func conformance() async throws {
         try await onOwnThread {
             let real = try EtcdProcesses()
@@ -115,7 +115,7 @@ struct RemoteEtcdTests {
         }
     }
 
-    @Test("three members, one killed under load: no acknowledged write is lost")
+    @Test("if one of three real etcd members is killed under load, no acknowledged write is lost")
     func failover() async throws {
         try await onOwnThread {
             let real = try EtcdProcesses(members: 3)
@@ -207,7 +207,7 @@ struct UnreachableTests {
         }
     }
 
-    @Test("wrong files and addresses are named")
+    @Test("invalid addresses are rejected, and errors name an unusable certificate file")
     func files() async throws {
         try await onOwnThread {
             #expect(throws: EtcdGRPCError.self) { try EtcdAddress("nonsense") }

@@ -12,7 +12,7 @@ import Testing
     "Snapshots between our etcd and a real one", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct SnapshotTests {
-    /// Keys enough for several pages, a long value, a deletion, a compaction and a lease.
+    /// Writes enough keys for several pages, plus a long value, a deletion, a compaction and a lease.
     private func fill(_ etcd: any EtcdService) async throws -> Int64 {
         for number in 0..<300 {
             try await etcd.put(

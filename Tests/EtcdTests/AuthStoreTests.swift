@@ -6,7 +6,7 @@ import Testing
 @Suite("AuthStore", .contained)
 struct AuthStoreTests {
     @Test(
-        "intervals that touch or overlap are merged",
+        "permission ranges that touch or overlap are merged",
         arguments: [
             ([.between(Key("a"), Key("c")), .between(Key("b"), Key("e"))], "a-e", "e"),
             ([.between(Key("a"), Key("b")), .between(Key("b"), Key("c"))], "a-c", "c"),
@@ -46,7 +46,7 @@ struct AuthStoreTests {
         }
     }
 
-    @Test("a user authenticated before a change has to authenticate again")
+    @Test("users must authenticate again after the auth store changes")
     func oldRevision() throws {
         var store = try enabled()
         let root = store.author("root")

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Conformance of members and groups", .contained)
 struct ConformanceTests {
-    @Test("in memory, it behaves as etcd does", arguments: ConformanceCase.all)
+    @Test("an in-memory member behaves as etcd does", arguments: ConformanceCase.all)
     func inMemory(promise: ConformanceCase) throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -16,7 +16,7 @@ struct ConformanceTests {
         }
     }
 
-    @Test("on SQLite, it behaves as etcd does, case after case on one directory")
+    @Test("a member on SQLite behaves as etcd does, with all cases in one directory")
     func onSQLite() throws {
         let path = FileManager.default.temporaryDirectory.appending(
             path: "etcd-\(UUID().uuidString)")
@@ -36,7 +36,7 @@ struct ConformanceTests {
         }
     }
 
-    @Test("a group of three behaves as etcd does, asked through a follower")
+    @Test("a group of three behaves as etcd does when requests go to a follower")
     func group() throws {
         let bed = try Testbed(3)
         try bed.simulation.run {

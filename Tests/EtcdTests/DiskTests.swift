@@ -44,7 +44,7 @@ struct DiskTests {
         }
     }
 
-    @Test("history, compaction and leases come back, and a lease gets its full TTL again")
+    @Test("a restart restores history, compaction and leases, and resets each lease's TTL")
     func restart() throws {
         let root = try TemporaryDirectory()
         let simulation = Simulation(seed: 1)
@@ -76,7 +76,7 @@ struct DiskTests {
         }
     }
 
-    @Test("writers that are ready together are all acknowledged, in the order of their revisions")
+    @Test("concurrent writes are all acknowledged, in the order of their revisions")
     func groupCommit() throws {
         let root = try TemporaryDirectory()
         let simulation = Simulation(seed: 1)
@@ -143,7 +143,7 @@ struct DiskTests {
         #expect(openError("")?.contains("is not a directory") == true)
     }
 
-    @Test("a full disk refuses writes with etcd's text; reads go on, and what it had is kept")
+    @Test("on a full disk, writes fail with etcd's error, reads work, and stored data is kept")
     func full() throws {
         let root = try TemporaryDirectory()
         let simulation = Simulation(seed: 1)
@@ -251,7 +251,7 @@ struct DiskTests {
         #expect(openError(root.path("killed")) == nil)
     }
 
-    @Test("a directory without its database, or with half a mark, is damaged")
+    @Test("a directory is reported as damaged if etcd.db is missing or etcd.mark is truncated")
     func missingParts() throws {
         let root = try TemporaryDirectory()
         let simulation = Simulation(seed: 1)

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("EtcdMember", .contained)
 struct EtcdMemberTests {
-    @Test("what a process acknowledged is there after it was killed and started again")
+    @Test("acknowledged writes survive when the etcd process is killed and restarted")
     func restart() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -29,7 +29,7 @@ struct EtcdMemberTests {
         }
     }
 
-    @Test("while no process runs, a request tries for a while and is then refused")
+    @Test("while a member is stopped, a request is retried for a while and then refused")
     func refused() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {

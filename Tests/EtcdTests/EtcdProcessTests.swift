@@ -35,7 +35,7 @@ struct EtcdProcessTests {
             ])
     }
 
-    @Test("a watch without a start revision reports new changes; one with a future one waits")
+    @Test("a watch starts at the next change by default, and waits for a future start revision")
     func watchFromNow() throws {
         let simulation = Simulation(seed: 1)
         let seen = try simulation.run {
@@ -107,7 +107,7 @@ struct EtcdProcessTests {
         #expect(error == .cancelled)
     }
 
-    @Test("a lease ends on time, or later if renewed, and takes its keys with it in one revision")
+    @Test("a lease expires on time unless renewed, and its keys are deleted in one revision")
     func leases() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -132,7 +132,7 @@ struct EtcdProcessTests {
         }
     }
 
-    @Test("a lease lives at least two seconds, and an id is granted once")
+    @Test("a lease's TTL is at least two seconds, and a lease ID cannot be granted twice")
     func leaseLimits() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {

@@ -26,7 +26,7 @@ struct GroupDiskTests {
         bed.close()
     }
 
-    /// The keys that a group on `path` has, asked of each member.
+    /// Opens the group stored at `path`, and returns each member's keys.
     private func keys(_ path: String) throws -> [Set<String>] {
         let bed = try Testbed(3, life: 1, directory: path)
         defer { bed.close() }
@@ -145,7 +145,7 @@ struct GroupDiskTests {
         #expect(failure?.description.contains("has the data of 2 of 3 members") == true)
     }
 
-    @Test("users, leases, alarms, members and a compacted log come back")
+    @Test("a restarted group restores users, leases, alarms, members and a compacted log")
     func everything() throws {
         let root = try TemporaryDirectory()
         let bed = try Testbed(3, directory: root.path("data"))

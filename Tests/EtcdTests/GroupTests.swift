@@ -157,7 +157,7 @@ struct GroupTests {
             _ = try await leader.transaction(put("a", "1"))
             leader.stop()
             let others = bed.all.filter { $0 !== leader }
-            // What is sent to a leader that has just died is lost, as in etcd.
+            // As in etcd, a request that is sent to a leader that has just died is lost.
             try await bed.simulation.sleep(for: .seconds(3))
             _ = try await others[0].transaction(put("a", "2"))
             others[1].stop()

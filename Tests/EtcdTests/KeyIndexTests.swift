@@ -5,7 +5,7 @@ import Testing
 
 @Suite("KeyIndex", .contained)
 struct KeyIndexTests {
-    @Test("generations begin with a put, end with a tombstone, and shrink by compaction")
+    @Test("a key's generation starts with a put, ends with a tombstone, and shrinks on compaction")
     func generations() throws {
         var index = KeyIndex(key: Key("a"))
         try DataFile("key_index.txt").check { line in

@@ -17,7 +17,7 @@ struct MVCCStoreTests {
         #expect(found.createRevision == 2 && found.modRevision == 3 && found.version == 2)
     }
 
-    @Test("a read in the past sees what was there, and a deleted key starts over")
+    @Test("a read at a past revision sees the old values, and a deleted key starts over")
     func past() throws {
         var store = MVCCStore()
         _ = try store.put("a", "1")
@@ -32,9 +32,7 @@ struct MVCCStoreTests {
         #expect(throws: EtcdError.futureRevision) { try store.texts(.all, at: 6) }
     }
 
-    @Test(
-        "ranges are half open, prefixes end before the next key, and a limit says that there is more"
-    )
+    @Test("ranges are half-open, a prefix matches only its own keys, and a limit sets hasMore")
     func ranges() throws {
         var store = MVCCStore()
         for key in ["/a", "/a/1", "/a/2", "/a0", "/b"] { _ = try store.put(key, "") }
@@ -54,7 +52,7 @@ struct MVCCStoreTests {
         #expect(try store.range(request).keyValues.isEmpty)
     }
 
-    @Test("a transaction carries out one branch as one revision, and reads what it has written")
+    @Test("a transaction runs one branch as one revision, and can read its own writes")
     func branches() throws {
         var store = MVCCStore()
         let create = TransactionRequest(
@@ -77,7 +75,7 @@ struct MVCCStoreTests {
         #expect(!second.response.succeeded && second.response.revision == 2)
     }
 
-    @Test("no comparison with the value of a missing key holds")
+    @Test("every comparison with the value of a missing key is false")
     func missingValue() throws {
         var store = MVCCStore()
         for relation in [TransactionRequest.Relation.equal, .notEqual, .less, .greater] {
@@ -115,7 +113,7 @@ struct MVCCStoreTests {
                 .records.count == 128)
     }
 
-    @Test("a compaction drops superseded revisions, and reads before it fail")
+    @Test("a compaction drops superseded revisions, and reads at earlier revisions fail")
     func compaction() throws {
         var store = MVCCStore()
         for value in ["1", "2", "3"] { _ = try store.put("a", value) }

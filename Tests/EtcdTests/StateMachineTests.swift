@@ -58,7 +58,7 @@ struct StateMachineTests {
         #expect(machines[0].store.revision > 50)
     }
 
-    @Test("a snapshot gives the same state back", arguments: 1...5)
+    @Test("restoring a snapshot reproduces the state machine's state", arguments: 1...5)
     func snapshot(seed: UInt64) throws {
         var machine = EtcdStateMachine()
         for (index, command) in commands(seed: seed).enumerated() {
@@ -109,7 +109,7 @@ struct StateMachineTests {
     }
 
     /// The numbers were printed by `etcdctl endpoint hashkv` of etcd 3.4.23.
-    @Test("a hash is the number that a real etcd has for the same history")
+    @Test("the key-value hash equals a real etcd's hash for the same history")
     func realHash() throws {
         var machine = EtcdStateMachine()
         func put(_ key: String, _ value: String) -> EtcdCommand {

@@ -165,7 +165,7 @@ struct WireTests {
         return ("\(message)", "\(copy)")
     }
 
-    @Test("every message comes back as it was sent")
+    @Test("every etcd message survives a round trip")
     func roundTrip() throws {
         for message in Self.samples + Self.commands {
             let (sent, received) = try returned(message)

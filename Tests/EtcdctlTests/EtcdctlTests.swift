@@ -12,7 +12,7 @@ import Testing
 @Suite("etcdctl", .contained)
 struct EtcdctlTests {
     @Test(
-        "prints and returns what the recordings show",
+        "etcdctl's output and exit codes match the recordings",
         arguments: [
             "keys.txt", "errors.txt", "lease.txt", "cluster.txt", "txn.txt", "auth.txt",
             "members.txt", "maintenance.txt",
@@ -45,7 +45,7 @@ struct EtcdctlTests {
         }
     }
 
-    @Test("etcdutl reads what snapshot save has written, and makes a data directory of it")
+    @Test("etcdutl reads the file from snapshot save, and restores it to a data directory")
     func snapshots() throws {
         let simulation = Simulation(seed: 1)
         let files = OneFile(simulation)
@@ -73,7 +73,7 @@ struct EtcdctlTests {
         #expect(files.restored.value == "d")
     }
 
-    /// A disk with one file, and a note of what was restored where.
+    /// A fake disk that holds one file, and records which snapshot was restored to which directory.
     private final class OneFile: EtcdctlMachine, EtcdutlCommand.Directories {
         private let contents: Confined<[String: [UInt8]]>
         let restored: Confined<String?>
@@ -134,7 +134,7 @@ struct EtcdctlTests {
         #expect(code == 130)
     }
 
-    @Test("a lock is held by one at a time, in the order of coming, and given up when interrupted")
+    @Test("a lock has one holder at a time, is granted in order, and is released on interrupt")
     func lock() throws {
         let simulation = Simulation(seed: 1)
         let lines = try simulation.run {
@@ -216,7 +216,7 @@ struct EtcdctlTests {
         #expect(took == .seconds(1))
     }
 
-    @Test("a snapshot is saved as a file, with what etcdctl says of it")
+    @Test("snapshot save writes a file, and prints etcdctl's messages")
     func snapshot() throws {
         let simulation = Simulation(seed: 1)
         let (files, text) = try simulation.run {
@@ -265,7 +265,7 @@ struct EtcdctlTests {
     }
 
     @Test(
-        "sizes are written for people",
+        "sizes are printed in human-readable units",
         arguments: [
             (5, "5 B"), (999, "999 B"), (7_098_368, "7.1 MB"), (4_153_344, "4.2 MB"),
             (2_147_483_648, "2.1 GB"), (24_576, "25 kB"), (20_480, "20 kB"),

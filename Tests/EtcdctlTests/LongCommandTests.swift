@@ -5,7 +5,7 @@ import Testing
 
 @testable import Etcdctl
 
-/// Commands that start others, or go on for a while.
+/// Tests the commands that start other programs or keep running.
 @Suite("etcdctl's long commands", .contained)
 struct LongCommandTests {
     /// An etcd, and etcdctl on a machine beside it.
@@ -34,7 +34,7 @@ struct LongCommandTests {
         }
     }
 
-    @Test("a lock is held while a command runs, and the command's exit code is etcdctl's")
+    @Test("lock holds the lock while a command runs, and exits with the command's exit code")
     func lock() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -52,7 +52,7 @@ struct LongCommandTests {
         }
     }
 
-    @Test("lease keep-alive, lock and elect go on after an etcd that was away for a moment")
+    @Test("lease keep-alive, lock and elect survive a short etcd outage")
     func absence() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -73,7 +73,7 @@ struct LongCommandTests {
                 runs.append((task, output))
                 try await simulation.sleep(for: .seconds(1))
             }
-            // At a moment at which the leases have to be renewed.
+            // Stop etcd at a time when the leases are due for renewal.
             try await simulation.sleep(for: .seconds(15))
             member.stop()
             try await simulation.sleep(for: .seconds(5))
@@ -185,7 +185,7 @@ struct LongCommandTests {
         }
     }
 
-    @Test("the script for a shell knows every command")
+    @Test("the shell completion script includes subcommands, and an unknown shell is an error")
     func completion() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {

@@ -76,7 +76,7 @@ struct AbuseTests {
         #expect(try server.curl("/a") == "GET /a 0")
     }
 
-    /// The command of `exec` is in the request's line.
+    /// `exec` sends its command in the request line.
     @Test(
         "a script of 100 KB fits into a request's line",
         .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl")))
@@ -95,7 +95,7 @@ struct AbuseTests {
 
     /// The preface, and a request in HEADERS and as many frames of CONTINUATION as it needs.
     private static func request(for target: String) -> [UInt8] {
-        // In HPACK a length has seven bits in a byte.
+        // HPACK encodes a length with seven bits per byte.
         var head: [UInt8] = [0x82, 0x87, 0x41, 1, UInt8(ascii: "x"), 0x04, 0x7f]
         var rest = target.utf8.count - 127
         while rest >= 128 {

@@ -50,7 +50,7 @@ struct BadClientTests {
     }
 
     @Test(
-        "a head, a body or a next request that never comes ends the connection",
+        "a connection is closed if the headers, the body or the next request never arrive",
         .enabled(if: hasOpenSSL),
         arguments: [
             "GET /api HTTP/1.1\r\nHost: x\r\nX-Slow: ",
@@ -145,7 +145,7 @@ struct BadClientTests {
         process.waitUntilExit()
     }
 
-    @Test("garbage in place of TLS ends that connection only")
+    @Test("an invalid TLS handshake closes only its own connection")
     func garbage() throws {
         let server = try TestServer(timeouts: Self.hurried) { _ in { _ in text("ok") } }
         defer { server.stop() }

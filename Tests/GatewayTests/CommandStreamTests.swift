@@ -68,7 +68,7 @@ struct CommandStreamTests {
         open(client, "v5.channel.k8s.io")
         client.send([0] + Array("hi".utf8))
         #expect(client.next(on: 1) == Array("hi".utf8))
-        // In two parts, with a ping between them.
+        // Send one message in two fragments, with a ping between them.
         client.send([0] + Array("in ".utf8), isFinal: false)
         client.send([7], opcode: 9)
         client.send(Array("parts".utf8), opcode: 0)
@@ -91,7 +91,7 @@ struct CommandStreamTests {
         #expect(client.next(on: 1) == Array("3145727".utf8))
     }
 
-    @Test("a log comes over a WebSocket, too, in plain messages")
+    @Test("a log can also be streamed over a WebSocket, as plain messages")
     func log() throws {
         let server = try TestServer { simulation in
             { _ in
@@ -215,7 +215,7 @@ struct CommandStreamTests {
         }
     }
 
-    @Test("input that the command does not read is not read from the client")
+    @Test("the server stops reading from the client while the command does not read its input")
     func greedyClient() throws {
         let killed = DispatchSemaphore(value: 0)
         let server = try makeServer(killed: killed)

@@ -43,7 +43,7 @@ struct GatewayTests {
         #expect(status == (version == "--http2" ? "2" : "1.1"))
     }
 
-    @Test("an answer of several pieces arrives whole and in order", arguments: versions)
+    @Test("a multi-piece response arrives whole and in order", arguments: versions)
     func longAnswer(version: String) throws {
         let numbers = (0..<100_000).map(String.init).joined(separator: " ")
         let server = try TestServer { _ in { _ in text(numbers) } }
@@ -73,7 +73,8 @@ struct GatewayTests {
     }
 
     @Test(
-        "a body over the limit is cut one byte past it, and the answer arrives", arguments: versions
+        "an oversized body is truncated to the limit plus one byte, and gets a response",
+        arguments: versions
     )
     func largeBody(version: String) throws {
         let server = try TestServer { _ in

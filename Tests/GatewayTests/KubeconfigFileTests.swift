@@ -86,7 +86,7 @@ struct KubeconfigFileTests {
         #expect(after["extensions"] == before["extensions"])
     }
 
-    @Test("a cluster of kubeadm's with the same names is not touched")
+    @Test("an existing kubeadm cluster with the same names is left unchanged")
     func foreignNames() throws {
         defer { try? FileManager.default.removeItem(at: folder) }
         let text = Self.other.replacing("prod", with: "kubernetes")
@@ -145,7 +145,7 @@ struct KubeconfigFileTests {
     enum SessionEnd: CaseIterable { case exits, isKilled, setsNamespace }
 
     @Test(
-        "after any three sessions, the user's context is current again and a chosen namespace is kept",
+        "any three sessions restore the user's current context, and keep a chosen namespace",
         arguments: SessionEnd.allCases, SessionEnd.allCases)
     func sessions(first: SessionEnd, second: SessionEnd) throws {
         defer { try? FileManager.default.removeItem(at: folder) }

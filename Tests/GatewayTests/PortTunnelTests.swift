@@ -7,7 +7,7 @@ import Testing
 
 @testable import Gateway
 
-/// Port-forward, from SPDY's bytes to whole tunnels.
+/// Tests port forwarding, from the SPDY encoding to complete tunnels.
 @Suite("Tunnels to ports of pods", .contained, .serialized)
 struct PortTunnelTests {
     @Test("the SPDY header dictionary is the standard one")
@@ -69,7 +69,7 @@ struct PortTunnelTests {
         }
     }
 
-    /// What the server sends in the tunnel, as frames, until `isEnough`.
+    /// Reads the frames that the server sends through the tunnel, until `isEnough` returns true.
     private func frames(
         _ client: WebSocketClient, until isEnough: ([SPDYFrame]) -> Bool
     ) throws -> [SPDYFrame] {
@@ -89,7 +89,7 @@ struct PortTunnelTests {
         ]
     }
 
-    @Test("a pair of streams is a connection; a port where nobody listens is reported")
+    @Test("each pair of streams forwards one connection, and a closed port is reported")
     func tunnel() throws {
         let server = try makeServer()
         defer { server.stop() }

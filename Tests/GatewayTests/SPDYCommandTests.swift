@@ -32,7 +32,7 @@ struct SPDYCommandTests {
         }
     }
 
-    @Test("the versions that a client offers may come in one line, as a proxy joins them")
+    @Test("a client's protocol versions may arrive in one header, as joined by a proxy")
     func joinedVersions() throws {
         var request = APIRequest(method: "POST", path: "/exec")
         request.headers.append(

@@ -67,7 +67,7 @@ final class WebSocketClient: Sendable {
     /// The next event, or nil after ten seconds without one.
     func next() -> Event? { events.next() }
 
-    /// The next message whose first byte is `stream`, without it; others are skipped.
+    /// Skips to the next message whose first byte is `stream`, and returns the message without that byte.
     func next(on stream: UInt8) -> [UInt8]? {
         while let event = next(), event != .end {
             if case .message(let bytes) = event, bytes.first == stream {
@@ -91,7 +91,7 @@ final class WebSocketClient: Sendable {
         }
     }
 
-    /// The data that has been written but not sent yet. Unit: bytes.
+    /// The number of bytes that have been written but not yet sent.
     var bytesUnsent: Int { unsent.withLock { $0 } }
 
     /// Sends a frame. A nil `mask` violates the rule that clients must mask their frames.
@@ -138,7 +138,7 @@ final class WebSocketClient: Sendable {
     }
 }
 
-/// Events from the connection's thread to the test's.
+/// Passes events from the connection's thread to the test's thread.
 final class EventQueue: Sendable {
     private let arrivals = DispatchSemaphore(value: 0)
     private let events = Mutex([WebSocketClient.Event]())

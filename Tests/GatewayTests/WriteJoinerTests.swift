@@ -15,7 +15,7 @@ struct WriteJoinerTests {
         return texts
     }
 
-    @Test("small writes become one, and a large one keeps its place between them")
+    @Test("consecutive small writes are joined, and a large write stays separate and in order")
     func joins() throws {
         let channel = EmbeddedChannel(handler: WriteJoiner())
         let large = String(repeating: "x", count: WriteJoiner.recordBytes)
@@ -26,7 +26,7 @@ struct WriteJoinerTests {
         #expect(try written(to: channel) == ["ab", large, "cd"])
     }
 
-    @Test("small writes that are flushed in one turn of the event loop become one")
+    @Test("small writes that are flushed in one turn of the event loop are joined")
     func flushes() throws {
         let channel = EmbeddedChannel(handler: WriteJoiner())
         for text in ["a", "b"] { channel.writeAndFlush(ByteBuffer(string: text), promise: nil) }

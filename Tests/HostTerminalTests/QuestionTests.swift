@@ -15,7 +15,7 @@ struct QuestionTests {
     }
 
     @Test(
-        "the lines that were typed behind an answer are left for the prompt",
+        "lines that were typed after an answer are left for the prompt",
         arguments: ["\n", "\r"])
     func typedAhead(_ lineEnd: String) throws {
         let keyboard = Pipe()

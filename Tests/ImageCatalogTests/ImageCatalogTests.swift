@@ -18,7 +18,7 @@ struct ImageCatalogTests {
         return (simulation, try BaseImages(simulation, applets: BusyboxApplets.names))
     }
 
-    @Test("every row builds an image that contains its command and whose scripts parse")
+    @Test("every catalog row builds an image that has its command and only valid scripts")
     func rows() throws {
         let (_, bases) = try bases()
         #expect(ImageCatalog.names.count >= 200)
@@ -129,7 +129,7 @@ struct ImageCatalogTests {
         }
     }
 
-    @Test("docs/reference/images.md lists the rows")
+    @Test("docs/reference/images.md lists the images of the catalog")
     func page() throws {
         let file = URL(fileURLWithPath: #filePath).appendingPathComponent(
             "../../../docs/reference/images.md"

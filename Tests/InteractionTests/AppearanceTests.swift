@@ -29,7 +29,7 @@ struct AppearanceTests {
         #expect(appearance.usesColour == expected)
     }
 
-    @Test("only our own lines are painted")
+    @Test("only Kubarium's own messages are coloured")
     func paints() {
         let painted = Appearance(usesColour: true).paint("## done\npod/x created\n")
         #expect(painted == "\u{1b}[36m## done\u{1b}[0m\npod/x created\n")

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Completer", .contained)
 struct CompleterTests {
-    /// `│` marks the cursor; what is expected are the candidates, separated by blanks.
+    /// Each case has a line, with `│` at the cursor, and the expected candidates, separated by spaces.
     static let table: [(String, String)] = [
         // Commands.
         ("kube│", "kubectl"), ("│", "alias cat cd clock etcdctl kubectl lab"),
@@ -103,7 +103,7 @@ struct CompleterTests {
     }
 }
 
-/// A small world to complete in.
+/// Provides sample data for completion.
 private struct SampleContext: CompletionContext {
     let commands = ["alias", "cat", "cd", "clock", "etcdctl", "kubectl", "lab"]
     let variables = ["HOME", "PATH"]

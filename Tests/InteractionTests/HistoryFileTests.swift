@@ -12,7 +12,7 @@ struct HistoryFileTests {
         try body(path)
     }
 
-    @Test("lines are found by the next run, and only by their owner")
+    @Test("the history is saved for the next run, in a file that only its owner can read")
     func keeps() throws {
         try withFolder { folder in
             let file = HistoryFile(folder: folder)
@@ -24,7 +24,7 @@ struct HistoryFileTests {
         }
     }
 
-    @Test("the file does not grow without end")
+    @Test("the size of the history file is limited")
     func caps() throws {
         try withFolder { folder in
             try FileManager.default.createDirectory(

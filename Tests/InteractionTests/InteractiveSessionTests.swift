@@ -88,9 +88,7 @@ struct InteractiveSessionTests {
         #expect(replay.session.simulation.jobs == simulation.jobs)
     }
 
-    @Test(
-        "an editor opens after the keyboard has moved, and its command ends although the clock is paused"
-    )
+    @Test("an editor opens after a switch of terminals, and can finish while the clock is paused")
     func editorBesideOtherRequests() throws {
         let page = try page()
         page.enter("sleep 5; vi late")
@@ -116,7 +114,7 @@ struct InteractiveSessionTests {
         #expect(page.latest["history"]["lines"] == ["ls", "head -n 1"])
     }
 
-    @Test("`read -n` leaves no line end behind, which would answer a later question for a password")
+    @Test("`read -n` consumes the newline, so that it does not answer a later password prompt")
     func readLeavesNothing() throws {
         let page = try page()
         for line in ["read -n1 key", "y", "read -s word"] { page.run(line) }

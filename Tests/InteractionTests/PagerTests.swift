@@ -36,7 +36,7 @@ struct PagerTests {
         #expect(!goesOn)
     }
 
-    @Test("what fits the screen is not paged")
+    @Test("output that fits on the screen is not paged")
     func fits() {
         #expect(pager(10).fits)
         #expect(!pager(11).fits)

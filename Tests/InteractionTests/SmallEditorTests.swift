@@ -8,7 +8,7 @@ import Testing
 
 @Suite("The small editor", .contained)
 struct SmallEditorTests {
-    /// An editor after some keys: text is typed as it stands.
+    /// Returns the editor after `keys` are pressed. A string in `keys` is typed literally.
     private func editor(_ contents: String, _ keys: [Any]) -> (editor: SmallEditor, isOpen: Bool) {
         var editor = SmallEditor("dow.yaml", Array(contents.utf8), Texts(.english))
         var isOpen = true
@@ -26,7 +26,7 @@ struct SmallEditorTests {
         editor(contents, keys).editor.saved.map { String(decoding: $0, as: UTF8.self) }
     }
 
-    @Test("as in nano: write, Ctrl-O, Enter, Ctrl-X")
+    @Test("Ctrl-O and Enter save the file, and Ctrl-X exits, as in nano")
     func writes() {
         let (editor, isOpen) = editor(
             "", ["kind: Pod", Key.enter, "苹果", Key.control("o"), Key.enter, Key.control("x")])
@@ -34,7 +34,7 @@ struct SmallEditorTests {
         #expect(editor.saved == Array("kind: Pod\n苹果\n".utf8))
     }
 
-    @Test("leaving asks about changes, and only about changes")
+    @Test("the small editor asks before exiting only if there are unsaved changes")
     func leaves() {
         #expect(!editor("a\n", [Key.control("x")]).isOpen)
         #expect(editor("a\n", ["b", Key.control("x")]).isOpen)
@@ -49,13 +49,13 @@ struct SmallEditorTests {
         #expect(saved("  a\n", keys) == "  a\nb\n")
     }
 
-    @Test("Ctrl-K that is held down cuts to the end of the text, and nothing above")
+    @Test("repeated Ctrl-K cuts to the end of the text, and leaves the lines above the cursor")
     func cutsToEnd() {
         let cuts: [Any] = Array(repeating: Key.control("k"), count: 5)
         #expect(saved("1\n2\n3\n", [Key.down] + cuts + [Key.control("o"), Key.enter]) == "1\n")
     }
 
-    @Test("cut lines come back where they are put")
+    @Test("Ctrl-U pastes the cut lines at the cursor")
     func cuts() {
         let keys: [Any] = [
             Key.control("k"), Key.control("k"), Key.down, Key.control("u"), Key.control("o"),
@@ -64,13 +64,13 @@ struct SmallEditorTests {
         #expect(saved("1\n2\n3\n4\n", keys) == "3\n1\n2\n4\n")
     }
 
-    @Test("deleting joins lines, and Windows' line ends stay")
+    @Test("Backspace joins lines, and Windows line endings are preserved")
     func deletes() {
         let keys: [Any] = [Key.down, Key.home, Key.backspace, Key.control("o"), Key.enter]
         #expect(saved("a\r\nb\r\nc\r\n", keys) == "ab\r\nc\r\n")
     }
 
-    @Test("Ctrl-W goes to a text")
+    @Test("Ctrl-W searches for a text and moves the cursor to it")
     func finds() {
         let keys: [Any] = [
             Key.control("w"), "port", Key.enter, "X", Key.control("o"), Key.enter,
@@ -103,7 +103,7 @@ struct SmallEditorTests {
         #expect(saved("a\n", keys) == "abc\n")
     }
 
-    @Test("Ctrl-O takes another name, and leaves the first file as it was")
+    @Test("Ctrl-O can save under another name, and leaves the original file unchanged")
     func savesAs() {
         var editor = SmallEditor("a.txt", [], Texts(.english))
         var written = [String]()
@@ -124,7 +124,7 @@ struct SmallEditorTests {
         #expect(picture.rows[9].contains("^X 离开"))
     }
 
-    @Test("keys come as terminals send them")
+    @Test("terminal input, including escape sequences, is decoded into keys")
     func decodesKeys() {
         var bytes = Array("a\u{1b}[A\u{1b}[3~你\u{18}\r\u{7f}\u{1b}".utf8)
         var keys: [Key] = []

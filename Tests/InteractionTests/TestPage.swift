@@ -33,7 +33,7 @@ final class TestPage: Frontend {
         show(session.handle(.tick))
     }
 
-    /// What the terminal in front expects, as `page/messages.d.ts` names it.
+    /// The kind of input that the active terminal expects, as named in `page/messages.d.ts`.
     var expects: String {
         latest.list("terminals").first { $0["isFront"] == true }["expects"].string ?? ""
     }

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("What a silent command waits for", .contained)
 struct WaitTests {
-    /// `chain` has the programs in front, with ` > ` between a parent and its child.
+    /// `chain` lists the foreground programs, with ` > ` between a parent and its child.
     private func wait(_ chain: String, _ facts: Wait.Facts = Wait.Facts()) -> Wait? {
         let commands = chain.split(separator: " > ").map {
             $0.split(separator: " ").map(String.init)
@@ -15,7 +15,7 @@ struct WaitTests {
         return Wait(commands: commands, facts)
     }
 
-    @Test("the innermost program that is known names the wait")
+    @Test("the innermost recognized program determines the reason for a wait")
     func reasons() {
         #expect(wait("sh harden.sh > sleep 40") == .sleep("40", script: "harden.sh"))
         #expect(wait("kubectl exec web -- sleep 9") == .sleep("9", script: nil))

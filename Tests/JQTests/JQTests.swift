@@ -30,7 +30,7 @@ struct JQTests {
     }
 
     @Test(
-        "a program without bounds is stopped",
+        "a jq program that needs too much time, memory or nesting is stopped",
         arguments: [
             "def f: f; f", "reduce range(999) as $i (0; [.])", "reduce range(99) as $i (0; [., .])",
             ".[999999999] = 1", "[range(30000)] | contains(.)", ".[range(999)][999999] = 1",

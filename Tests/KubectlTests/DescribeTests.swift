@@ -14,7 +14,7 @@ struct DescribeTests {
         return out.aligned
     }
 
-    @Test("a CSI volume with node affinity")
+    @Test("describe prints a CSI volume with its node affinity")
     func volume() {
         let term: Value = [
             "matchExpressions": [
@@ -54,7 +54,7 @@ struct DescribeTests {
                 """))
     }
 
-    @Test("the storage drivers of a node")
+    @Test("describe prints a node's CSI drivers")
     func drivers() {
         let node: Value = [
             "metadata": ["name": "node1", "creationTimestamp": "2026-12-23T13:50:16Z"],
@@ -84,7 +84,7 @@ struct DescribeTests {
                 """)
     }
 
-    @Test("the addresses of Services")
+    @Test("describe prints a ServiceCIDR with its conditions")
     func addresses() {
         let range: Value = [
             "metadata": ["name": "kubernetes"], "spec": ["cidrs": ["10.96.0.0/12"]],
@@ -133,7 +133,7 @@ struct DescribeTests {
                 """)
     }
 
-    @Test("a quota explains its scopes")
+    @Test("describe explains the scopes of a quota")
     func scopes() {
         let quota: Value = [
             "metadata": ["name": "q", "namespace": "d"], "spec": ["scopes": ["NotBestEffort"]],

@@ -79,7 +79,7 @@ struct ExplainTests {
                 """)
     }
 
-    @Test("a field of objects is explained with what it holds; long sentences are wrapped")
+    @Test("explain lists the fields of an object, and wraps long descriptions")
     func object() throws {
         #expect(
             try run("po.spec").output == """
@@ -113,7 +113,7 @@ struct ExplainTests {
                 """)
     }
 
-    @Test("a plain field shows all its values, a field without a description says so")
+    @Test("explain lists all enum values of a scalar field, and marks an empty description")
     func plain() throws {
         #expect(
             try run("po.spec.restartPolicy").output.hasSuffix(

@@ -8,7 +8,7 @@ final class FakeServer: APITransport {
     private let answers: Confined<[String: (status: Int, body: Value)]>
     let requests: Confined<[APIRequest]>
     private let simulation: Simulation
-    /// What answers requests that nothing was prepared for.
+    /// Handles requests that have no prepared answer.
     private let otherwise: (@Sendable (APIRequest, Simulation) -> APIResponse)?
 
     init(
@@ -140,7 +140,7 @@ final class FakeServer: APITransport {
 
 /// Files in memory. Writes fail unless `changes` is set.
 struct MemoryFiles: KubectlFiles {
-    /// What was written, and nil for what was removed.
+    /// The contents of each written file, or nil for a removed file.
     var changes: Confined<[String: [UInt8]?]>?
 
     var contents: [String: String] = [

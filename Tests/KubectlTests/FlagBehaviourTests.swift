@@ -47,7 +47,7 @@ struct FlagBehaviourTests {
     }
 
     @Test(
-        "wrong values of common flags are refused in upstream's words",
+        "invalid values of common flags are rejected with upstream's messages",
         arguments: [
             (
                 "get po --request-timeout=nope",
@@ -77,7 +77,7 @@ struct FlagBehaviourTests {
         #expect(printed == Printed(output: "", error: text, code: 1))
     }
 
-    @Test("a client and a server of different versions do not match")
+    @Test("--match-server-version fails if the client and the server have different versions")
     func matchServerVersion() throws {
         let printed = try run("get po --match-server-version") {
             $0.answer("GET /version", ["major": "1", "minor": "36", "gitVersion": "v1.36.2"])
@@ -93,7 +93,7 @@ struct FlagBehaviourTests {
         #expect(same.output == "namespace/default\n")
     }
 
-    @Test("--interactive asks, and anything but y is a no")
+    @Test("--interactive asks for confirmation, and treats any answer except y as no")
     func interactive() throws {
         let question = """
             You are about to delete the following 1 resource(s):
@@ -245,7 +245,7 @@ struct FlagBehaviourTests {
                 == "Flag --record has been deprecated, --record will be removed in the future\n")
     }
 
-    @Test("-v=6 tells each request")
+    @Test("-v=6 logs each request")
     func verbosity() throws {
         let printed = try run("get cm x -o name -v=6") {
             $0.answer("GET /api/v1/namespaces/default/configmaps/x", ["metadata": ["name": "x"]])
@@ -264,7 +264,7 @@ struct FlagBehaviourTests {
                 == "pod/p annotated\n")
     }
 
-    @Test("rules are sorted by verbs, group and resource, as Go writes them")
+    @Test("RBAC rules are sorted by the Go string form of their verbs, group and resource")
     func rules() {
         let rules: [Value] = [
             [

@@ -145,7 +145,7 @@ struct FlagTests {
 
     private static var all: [Command] { commands(CommandTree.root) }
 
-    /// One object with everything in it that some command looks for.
+    /// Returns an object that has every field that any command reads.
     private static func object(_ kind: String, _ name: String) -> Value {
         let pod: Value = [
             "containers": [
@@ -189,7 +189,7 @@ struct FlagTests {
         return object
     }
 
-    /// Answers whatever is asked: an object for a name, a list of one for a resource.
+    /// Answers any request: with an object if the path has a name, and otherwise with a list of one object.
     private static func answer(_ request: APIRequest, _ simulation: Simulation) -> APIResponse {
         if request.query.contains(where: { $0.name == "watch" }) {
             let stream = WatchStream(simulation)
@@ -242,7 +242,7 @@ struct FlagTests {
         return files
     }()
 
-    /// The names of the flags that a line makes the command ask for.
+    /// Runs a sample line, and returns the names of the flags that the command reads, and its output.
     private static func read(_ path: String, _ sample: String, _ words: [String]) throws
         -> (names: Set<String>, printed: Printed)
     {
@@ -264,7 +264,7 @@ struct FlagTests {
         return (names.value, printed)
     }
 
-    @Test("every flag of every command is acted on, or says why it is not")
+    @Test("every kubectl flag has an effect, or its declaration says why it has none")
     func flagsAreRead() throws {
         var silent: [String] = []
         for command in Self.all where !command.flags.isEmpty {
@@ -337,7 +337,7 @@ struct FlagTests {
         }
     }
 
-    @Test("the page on kubectl names each flag that is taken without an effect")
+    @Test("docs/reference/kubectl.md lists each flag that is accepted but has no effect")
     func page() throws {
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
             .deletingLastPathComponent().deletingLastPathComponent()

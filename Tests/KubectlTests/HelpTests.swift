@@ -19,7 +19,7 @@ struct HelpTests {
 
     private static func name(_ path: String) -> String { String(path.dropFirst("kubectl ".count)) }
 
-    @Test("every flag has a sentence, and every sentence a flag")
+    @Test("every flag has a help text, and every help text belongs to a flag")
     func flags() {
         var missing: Set<String> = []
         var used: Set<String> = []
@@ -36,7 +36,7 @@ struct HelpTests {
         #expect(FlagTexts.names.filter { !used.contains($0) } == [])
     }
 
-    @Test("every command says how it is called, and its examples are command lines that it accepts")
+    @Test("every command has a usage line, and accepts the examples in its help")
     func examples() throws {
         var known: Set<String> = []
         for command in Self.all where command.spec.body != nil && command.path != "kubectl help" {

@@ -35,7 +35,7 @@ struct KubeconfigTests {
           user: {exec: {command: aws, apiVersion: client.authentication.k8s.io/v1}}
         """
 
-    /// Runs lines, one after another, on files that the first may change for the next.
+    /// Runs the lines in order. Each line sees the file changes that earlier lines made.
     private func run(
         _ lines: [String], config: String = "/a:/missing:/k/b",
         files contents: [String: String] = [:]
@@ -76,7 +76,7 @@ struct KubeconfigTests {
         #expect(try run(["config view"], config: "/none").printed[0].code == 0)
     }
 
-    @Test("an entry is changed in its file; new entries and current-context go to the first")
+    @Test("config edits an entry in its own file; new entries and current-context go to the first")
     func changes() throws {
         let (printed, files) = try run([
             "config use-context bert", "config set-context bert --namespace=x",
@@ -105,7 +105,7 @@ struct KubeconfigTests {
         #expect(files.keys.sorted() == ["/y"])
     }
 
-    @Test("--minify shows one context, --flatten puts files in the place of their names")
+    @Test("--minify shows one context, and --flatten embeds the referenced files")
     func views() throws {
         let small = try output("config view --minify --context=bert")
         #expect(small.contains("current-context: bert\n") && !small.contains("ana"))
@@ -155,7 +155,7 @@ struct KubeconfigTests {
     }
 
     @Test(
-        "an invalid kubeconfig is refused in client-go's words",
+        "an invalid kubeconfig is rejected with client-go's message",
         arguments: [
             (
                 "clusters: {a: b}",
@@ -175,7 +175,7 @@ struct KubeconfigTests {
                 == "error: error loading config file \"/a\": \(complaint)\n")
     }
 
-    @Test("a key that is not valid PEM lets nobody in")
+    @Test("a client key that is not valid PEM causes an error")
     func keys() throws {
         let text = Self.first.replacing(
             "user: {}",

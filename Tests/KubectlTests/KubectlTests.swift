@@ -16,7 +16,7 @@ struct KubectlWordsTests {
     }
 
     @Test(
-        "misused commands are refused in upstream's words",
+        "usage errors have upstream's messages",
         arguments: [
             ("nonsense", "error: unknown command \"nonsense\" for \"kubectl\"\n"),
             (
@@ -75,7 +75,7 @@ struct KubectlWordsTests {
         #expect(printed == Printed(output: "", error: text, code: 1))
     }
 
-    @Test("a command nearly right is suggested")
+    @Test("kubectl suggests a similar command for a mistyped one")
     func suggestion() throws {
         #expect(try run("gte pods").error.contains("Did you mean this?\n\tget\n"))
     }
@@ -127,7 +127,7 @@ struct KubectlWordsTests {
         )
     }
 
-    @Test("an empty list is said on standard error")
+    @Test("an empty list is reported on standard error")
     func nothing() throws {
         let empty: Value = [
             "kind": "Table", "metadata": [:], "columnDefinitions": [["name": "Name"]], "rows": [],
@@ -140,7 +140,7 @@ struct KubectlWordsTests {
                 == Printed(output: "", error: "No resources found in nope namespace.\n", code: 0))
     }
 
-    @Test("the server's refusals keep their reason; several causes get a line each")
+    @Test("a server error is printed with its reason, and with one line for each cause")
     func refusals() throws {
         let missing = Status(
             code: 404, reason: .notFound, message: "pods \"nope\" not found",
@@ -174,7 +174,7 @@ struct KubectlWordsTests {
                 """)
     }
 
-    @Test("labels are patched only where they change")
+    @Test("kubectl label reports whether it changed a label, and overwrites none by default")
     func labels() throws {
         let pod: Value = [
             "apiVersion": "v1", "kind": "Pod", "metadata": ["name": "p", "labels": ["a": "1"]],
@@ -195,7 +195,7 @@ struct KubectlWordsTests {
         #expect(try label("annotate po p x='foo bar'").output == "pod/p annotated\n")
     }
 
-    @Test("deleting says where from, and waits until the object is gone")
+    @Test("kubectl delete prints the namespace, and waits until the object is gone")
     func deletion() throws {
         let printed = try run("delete po p") {
             $0.answer(
@@ -209,7 +209,7 @@ struct KubectlWordsTests {
         )
     }
 
-    @Test("an unreachable server is named")
+    @Test("a connection error names the unreachable server")
     func unreachable() throws {
         let error = KubectlError.unreachable(
             host: "192.168.2.204:6443",
@@ -233,7 +233,7 @@ struct KubectlWordsTests {
     }
 
     @Test(
-        "a field's name becomes words",
+        "describe converts a field name to capitalized words",
         arguments: [
             ("creationTimestamp", "Creation Timestamp"), ("uid", "UID"),
             ("openAPIV3Schema", "openAPIV3Schema"),
@@ -243,7 +243,7 @@ struct KubectlWordsTests {
     func words(_ name: String, _ words: String) { #expect(DescribeGeneric.words(name) == words) }
 
     @Test(
-        "ages",
+        "ages are abbreviated as in kubectl",
         arguments: [
             (5, "5s"), (119, "119s"), (120, "2m"), (487, "8m7s"), (3600, "60m"), (10_800, "3h"),
             (11_000, "3h3m"),
@@ -253,7 +253,7 @@ struct KubectlWordsTests {
         #expect(HumanDuration.text(.seconds(seconds)) == text)
     }
 
-    @Test("Go templates range and choose")
+    @Test("Go templates support range, if and len")
     func templates() throws {
         let object: Value = ["items": [["n": "a"], ["n": "b"]], "x": ""]
         let template = try GoTemplate(

@@ -10,7 +10,7 @@ import Testing
 struct ManifestFileTests {
     private let simulation = Simulation(seed: 1)
 
-    /// A command on files with these contents: what it printed and what it sent.
+    /// Runs a command on files with the given contents, and returns its output and its requests.
     private func run(
         _ line: String, _ files: [String: String], _ answers: [String: Value] = [:]
     ) throws -> (printed: Printed, requests: [APIRequest]) {
@@ -66,7 +66,7 @@ struct ManifestFileTests {
         #expect(kept?.contains(#""data":{"x":"z"}"#) == true)
     }
 
-    @Test("an env file may come from Windows")
+    @Test("an env file may have been saved on Windows")
     func environmentFile() throws {
         let (printed, _) = try run(
             "create cm a --from-env-file=a.env --dry-run=client -o jsonpath='{.data}'",
@@ -110,7 +110,7 @@ struct ManifestFileTests {
     }
 
     @Test(
-        "nothing of a List is sent if one field of one item is misspelt",
+        "no item of a List is sent if any item has a misspelt field",
         arguments: ["create", "apply", "replace"])
     func lists(_ verb: String) throws {
         let text = """

@@ -94,7 +94,7 @@ struct ProxyTests {
         return "\(response.status) " + String(decoding: bytes, as: UTF8.self)
     }
 
-    @Test("it says where it serves, and why it cannot")
+    @Test("kubectl proxy prints its address, or the reason why it cannot start")
     func banner() throws {
         #expect(try run("proxy").printed.output == "Starting to serve on 127.0.0.1:8001\n")
         #expect(try run("proxy -p 9000").printed.output == "Starting to serve on 127.0.0.1:9000\n")
@@ -121,7 +121,7 @@ struct ProxyTests {
             ])
     }
 
-    @Test("flags move the filter and the prefix")
+    @Test("kubectl proxy's flags change its request filter and its API prefix")
     func flags() throws {
         let open = try run(
             "proxy --disable-filter", [Self.request("/version", host: "evil.com")])

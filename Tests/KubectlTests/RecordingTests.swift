@@ -8,7 +8,7 @@ import Testing
 
 @Suite("recorded sessions", .contained)
 struct RecordingTests {
-    @Test("create's generators write what kubectl writes")
+    @Test("kubectl create's generators match the recorded output")
     func generators() throws {
         let blocks = try Recordings.exchanges(in: "37-create-subcommands.txt").filter {
             $0.command.hasSuffix("--dry-run=client -o yaml") && $0.output == $0.standardOutput
@@ -24,7 +24,7 @@ struct RecordingTests {
     }
 
     @Test(
-        "describe writes what kubectl writes",
+        "kubectl describe matches the recorded output",
         arguments: [
             (
                 "10-pod.txt", "get po full -o yaml", "describe po full",

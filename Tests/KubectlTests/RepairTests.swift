@@ -133,7 +133,7 @@ struct RepairTests {
             ])
     }
 
-    @Test("a copy to debug has another program, and neither node, labels nor probes")
+    @Test("debug --copy-to replaces the command, and drops the node, labels and probes")
     func copy() throws {
         let (printed, _, bodies) = try run(
             "debug web --copy-to=copy --container=main -- sleep 9", Self.pod)

@@ -14,7 +14,7 @@ struct TopTests {
     }
 
     @Test(
-        "the pods are sorted by their sums, and then the containers of each pod",
+        "kubectl top sorts pods by their total usage, and then each pod's containers",
         arguments: [
             ("--sort-by=memory", ["pair b", "pair a", "one c"]),
             ("", ["one c", "pair a", "pair b"]),

@@ -24,7 +24,7 @@ struct PodAllocationsTests {
         return pod
     }
 
-    @Test("a container that requests more memory is killed later when memory runs out")
+    @Test("a container with a larger memory request gets a lower OOM score adjustment")
     func memoryPriority() {
         func score(_ resources: Value, _ spec: Value = [:]) -> Int {
             var pod = pod("a", cpu: "1", spec)

@@ -79,7 +79,7 @@ struct VolumeAndEnvironmentTests {
         ]
     }
 
-    @Test("a downward API volume has files of 337, 2, 7, 9, 8 and 7 bytes")
+    @Test("the files of a downward API volume have the expected sizes")
     func downwardVolume() throws {
         let fixture = try KubeletFixture()
         try fixture.run {

@@ -14,7 +14,7 @@ import Testing
 /// The model of a cluster is the list of the changes that were typed into it.
 final class ExamGame {
     private struct Cluster {
-        /// How many parts of the solution have been typed into it.
+        /// The number of parts of the solution that have been typed into this cluster.
         var parts = 0
         /// The text that the last change has written to the file `mark`.
         var mark = ""

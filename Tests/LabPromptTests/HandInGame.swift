@@ -10,9 +10,9 @@ import UserFiles
 final class HandInGame {
     private let computer: TestLearner
     private var random: SeededGenerator
-    /// By learner: the most points that the learner has handed in.
+    /// The highest score that each learner has handed in.
     private var best: [String: Int] = [:]
-    /// By file: the lines that a learner has added.
+    /// The lines that a learner has added to each file.
     private var additions: [String: String] = [:]
     private var log: [String]
 
@@ -108,7 +108,7 @@ final class HandInGame {
 }
 
 extension TestLearner {
-    /// The content of the trash's entry that `shown` names after `kubarium restore`.
+    /// Returns the content of the trash entry whose number follows `kubarium restore` in `shown`.
     func restoredText(namedIn shown: String) throws -> String? {
         let number = shown.firstMatch(of: /kubarium restore (\d+)/).flatMap { Int($0.1) }
         return try trash.entries.first { $0.number == number }.map {

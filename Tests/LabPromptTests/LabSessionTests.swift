@@ -107,7 +107,7 @@ private final class Bench {
                     path: folder.path + "/work", trash: Trash(folders: [folder.path + "/trash"]))))
     }
 
-    /// Types lines as a pipe does; gives what was shown.
+    /// Types lines as if they came from a pipe, and returns the output.
     @discardableResult
     func type(_ lines: String...) -> String {
         screen.text.withLock { $0 = "" }

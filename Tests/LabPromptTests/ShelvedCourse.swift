@@ -7,7 +7,7 @@ import Testing
 import Tutor
 import UserFiles
 
-/// The moves of the model test that install, update or remove a course, with the expected installed version.
+/// Installs, updates or removes a course for the model test, and tracks which version should be installed.
 final class ShelvedCourse {
     enum Move: CaseIterable { case update, faultyUpdate, remove }
 

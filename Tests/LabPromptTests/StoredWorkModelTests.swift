@@ -66,9 +66,9 @@ private final class Game {
     private var random: SeededGenerator
     private var windows: [TestLearner.Window] = []
     private var files: Files = [Game.secret.name: Game.secret.text]
-    /// By a command's text: the folder before it, and the names that it changed.
+    /// Maps a command's text to the folder's files before the command, and to the names of the files that it changed.
     private var history: [String: (before: Files, names: Set<String>, move: Int)] = [:]
-    /// By name: the move that changed it last.
+    /// Maps each file name to the move that last changed the file.
     private var changed: [String: Int] = [:]
     /// The last move after which a window may hold a session that it has replayed.
     private var lastReplay = 0
@@ -168,7 +168,7 @@ private final class Game {
         return shown
     }
 
-    /// A real editor saves a copy of a file outside the home, and ends with any exit code. The text then goes to `name`.
+    /// Runs a real editor on a copy of a file outside the home, with a random exit code, and saves the text to `name`.
     private func edit(_ name: String, in window: TestLearner.Window) throws {
         let text = "edited \(log.count)"
         let code = pick([0, 1])
@@ -181,7 +181,7 @@ private final class Game {
         run("vi /tmp/draft; cp /tmp/draft \(name)", in: window) { $0[name] = text + "\n" }
     }
 
-    /// Finishes a lab, so that each game compares the points at an end.
+    /// Finishes a lab, so that every game checks the points that are shown at the end of a lab.
     func finishLab() throws {
         windows = [try window(lab: labs[0])]
         layOut(labs[0], isNew: true)
@@ -219,7 +219,7 @@ private final class Game {
         }
     }
 
-    /// `reset` may bring back a missing file, and changes none that is there.
+    /// `reset` may restore a missing file, but must not change an existing file.
     private func reset(_ word: String, in window: TestLearner.Window) throws {
         _ = type(word, in: window)
         lastReplay = log.count

@@ -25,7 +25,7 @@ struct WindowTests {
                 width: 80, Texts(language)))
     }
 
-    @Test("help explains a term under its English or Chinese name, and labs finds its lab first")
+    @Test("help explains a term in English or Chinese, and a search lists the term's lab first")
     func terms() throws {
         let help = PromptHelp(Texts(.english), width: 77)
         #expect(help.explanation(of: "Quorums") == help.explanation(of: "法定人数"))

@@ -2,7 +2,7 @@ package import LabPrompt
 import Tutor
 package import Userland
 
-/// The person's side of a session in a test. A test may change it at any time.
+/// Plays the user of a session in a test. A test may change its settings at any time.
 package final class TestHost: SessionHost {
     package var columns: Int
     package var isTerminal = false

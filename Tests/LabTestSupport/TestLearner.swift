@@ -25,9 +25,9 @@ package final class TestLearner {
     package let store: ProgressStore
     package let trash: Trash
 
-    /// With `root`, the labs are those that lie there.
-    /// With `stateInWorkspace`, the state folder lies in the workspace.
-    /// With `hasSpare`, another folder takes the proofs that the state folder cannot take.
+    /// If `root` is set, the labs are read from that folder.
+    /// If `stateInWorkspace` is true, the state folder is inside the workspace.
+    /// If `hasSpare` is true, proofs that cannot be saved in the state folder are saved in a spare folder.
     package init(
         root: String? = nil, language: Language = .english, stateInWorkspace: Bool = false,
         hasSpare: Bool = false
@@ -78,7 +78,7 @@ package final class TestLearner {
         return files
     }
 
-    /// Runs `body` while no attempt can be read or written. A file is in the way, because permissions do not stop root.
+    /// Runs `body` while attempts cannot be read or written. A file blocks the path, because root ignores permissions.
     package func withFailingDisk<Result>(_ body: () throws -> Result) throws -> Result {
         let attempts = state + "/attempts"
         let aside = folder + "/aside"
@@ -155,7 +155,7 @@ package final class TestLearner {
 
         package var hasEnded: Bool { labSession.session.existingTerminal("")?.hasEnded ?? true }
 
-        /// Types lines as a pipe does; gives what was shown since the last call.
+        /// Types lines as if they came from a pipe, and returns the output since the last call.
         @discardableResult
         package func type(_ lines: String...) -> String {
             for line in lines {
@@ -167,7 +167,7 @@ package final class TestLearner {
             return screen.text.withLock { exchange(&$0, with: "") }
         }
 
-        /// Stops without a chance to save, one second into `line` if there is one.
+        /// Kills the session without letting it save. If `line` is set, the kill comes one second after it starts.
         package func kill(typing line: String?) {
             guard let line, !hasEnded else { return }
             _ = start(line)

@@ -12,7 +12,7 @@ struct FileSystemTests {
         String(decoding: try files.read(path), as: UTF8.self)
     }
 
-    @Test("all machines' files together have a limit, beyond which only small files can be written")
+    @Test("once the total file size of all machines is at its limit, only small writes succeed")
     func totalLimit() throws {
         let large = [UInt8](repeating: 0, count: Defaults.fileSizeMaxBytes)
         let host = FileSystem(simulation)
@@ -134,7 +134,7 @@ struct FileSystemTests {
         #expect(try files.read("/target") == [65])
     }
 
-    @Test("postponed changes are made in order at the first use, each with the time of its request")
+    @Test("deferred changes run in order on first use, and keep their original timestamps")
     func postponed() throws {
         let volume = FileSystem(simulation)
         let root = FileSystem(simulation)
@@ -168,7 +168,7 @@ struct FileSystemTests {
         #expect(try files.read("/a") == Array(0..<200))
     }
 
-    @Test("a copy has the files of postponed changes, and gives new files other inodes")
+    @Test("a copy of a file system includes deferred changes, and uses other inodes for new files")
     func postponedCopy() throws {
         let files = FileSystem(simulation)
         try files.beforeUse { files throws(FileError) in try files.write("/a", []) }

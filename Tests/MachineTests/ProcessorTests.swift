@@ -7,7 +7,7 @@ import Testing
 @Suite("A node's processors", .contained)
 struct ProcessorTests {
     @Test(
-        "shares meet the demand where possible, never exceed it, and follow the weights",
+        "CPU shares meet the demand where possible, never exceed it, and follow the weights",
         arguments: 1...UInt64(50))
     func shares(seed: UInt64) {
         var random = SeededGenerator(seed: seed)

@@ -7,7 +7,7 @@ import Testing
 struct PKITests {
     let simulation = Simulation(seed: 1)
 
-    @Test("a server's chain is accepted for its names only, by its authority only")
+    @Test("a server certificate is valid only for its own names and with its own CA")
     func server() throws {
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
         let other = try CertificateAuthority(commonName: "other", simulation: simulation)
@@ -32,7 +32,7 @@ struct PKITests {
     }
 
     @Test(
-        "a certificate that has passed does not vouch for a changed copy, or for another authority of the same name"
+        "a cached verification does not apply to a modified certificate, or to another CA of the same name"
     )
     func remembered() throws {
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
@@ -70,7 +70,7 @@ struct PKITests {
     }
 
     /// A real client may have created the certificate with a clock that is slightly ahead.
-    @Test("a certificate that starts in a few seconds is valid, but not one of tomorrow")
+    @Test("a certificate whose validity starts in seconds is accepted, but not one of tomorrow")
     func clockSkew() throws {
         let authority = try CertificateAuthority(commonName: "ca", simulation: simulation)
         let chain = try authority.issue(commonName: "a", names: ["a"], for: .server).chain
@@ -135,7 +135,7 @@ struct PKITests {
         #expect(SocketAuthority.isOwn(authority.certificate))
     }
 
-    @Test("a client's certificate names its user and groups, and is no server's")
+    @Test("a client certificate names its user and groups, and is not valid for a server")
     func client() throws {
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
         let identity = try authority.issue(
@@ -150,7 +150,7 @@ struct PKITests {
         }
     }
 
-    @Test("one seed gives one certificate, another seed another")
+    @Test("the same seed gives the same certificate, and another seed gives a different one")
     func seeded() throws {
         func make(_ seed: UInt64) throws -> [UInt8] {
             try CertificateAuthority(commonName: "kubernetes", simulation: Simulation(seed: seed))
@@ -160,7 +160,7 @@ struct PKITests {
         #expect(try make(3) != make(4))
     }
 
-    @Test("a token is accepted as signed, not when a byte of it differs")
+    @Test("a signed token is accepted, and a modified token is rejected")
     func tokens() throws {
         let key = try SignedTokenKey(simulation: simulation)
         let token = try key.sign(claims: Array(#"{"sub":"x"}"#.utf8))
@@ -169,7 +169,7 @@ struct PKITests {
         #expect(key.verify("a.b") == nil)
     }
 
-    @Test("PEM goes there and back")
+    @Test("PEM encoding survives a round trip")
     func pem() throws {
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
         let identity = try authority.issue(commonName: "a", for: .client)
@@ -218,7 +218,7 @@ struct PKITests {
         }
     }
 
-    @Test("a request that was changed on its way is rejected")
+    @Test("a certificate request that was modified after signing is rejected")
     func forgedRequest() {
         let forged = Self.request.replacing(
             "MB0xDDAKBgNVBAoMA2Rldj", with: "MB0xDDAKBgNVBAoMA29wcz")

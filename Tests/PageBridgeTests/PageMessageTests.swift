@@ -23,7 +23,7 @@ struct PageMessageTests {
         #expect(try names(of: "Outgoing") == Set(FromPage.allCases.map(\.rawValue)))
     }
 
-    @Test("the scripts, of which not all are type-checked, send only types that Swift knows")
+    @Test("the page's scripts, including untyped ones, send only message types that Swift knows")
     func sentTypes() {
         var sent: Set<String> = []
         for (path, text) in PageFolder.read(in: BuiltProgram.root) where path.hasSuffix(".js") {

@@ -11,7 +11,7 @@ struct PipedProgramTests {
             .ask(input, isLast: true, seconds: seconds, outputLimit: 1 << 20)
     }
 
-    @Test("an input that is larger than a pipe comes back whole, apart from the error output")
+    @Test("input larger than the pipe buffer is echoed whole, and stderr is kept separate")
     func streams() {
         let input = [UInt8](repeating: 65, count: 500_000)
         let result = run("cat /dev/stdin; pwd >&2; exit 3", input: input)

@@ -22,7 +22,7 @@ struct PlatformTests {
         #expect(!Sockets.send([0], to: ends.own))
     }
 
-    @Test("a report follows a process that runs, is stopped and ends")
+    @Test("a ProcessReport reflects whether its process is running, stopped or gone")
     func report() throws {
         let child = try #require(
             Spawn.inOwnGroup(["/bin/sleep", "600"], environment: [:], resetting: []))

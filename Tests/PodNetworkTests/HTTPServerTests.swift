@@ -37,7 +37,7 @@ struct HTTPServerTests {
         #expect(served.value.count { $0.connection != nil } == 0)
     }
 
-    @Test("a field's value loses its outer blanks, and a line may end without CR")
+    @Test("header values are trimmed, and a line may end without CR")
     func fields() throws {
         let simulation = Simulation(seed: 1)
         func read(_ head: String) throws -> [String] {

@@ -84,7 +84,7 @@ struct PacketRulesTests {
         #expect(!path.isOpen)
     }
 
-    @Test("data that is sent across a cut arrives when the cut is healed")
+    @Test("data that is sent during a partition arrives when the partition heals")
     func stalledData() throws {
         let listener = try web.listen(80)
         let waited = try simulation.run {
@@ -114,7 +114,7 @@ struct PacketRulesTests {
         #expect(network.passage(from: other, to: peer) == nil)
     }
 
-    @Test("a policy sees the address that another host has given to the client by masquerading")
+    @Test("a policy sees the masqueraded address of a client on another host")
     func policiesAfterMasquerading() throws {
         let target = Endpoint(web.addresses[0], 80)
         let policy = PodPolicy(ingress: [.init(peers: .addresses([client.addresses[0]]))])

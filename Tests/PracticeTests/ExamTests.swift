@@ -228,7 +228,7 @@ struct ExamTests {
         #expect(table.contains(/ann +\S+ +10\/10/), "\(table)")
     }
 
-    /// A class word whose paper for the CKA has the building task `name`, and that task's number there.
+    /// Finds a class word whose CKA exam includes the building task `name`. Returns the word and the task's number.
     private func paper(withTask name: String, seed: UInt64) throws -> (word: String, number: Int) {
         let catalog = try LabLibrary(root: BuiltProgram.root, language: .english).faultCatalog()
         for word in (1...100).map({ String($0) }) {

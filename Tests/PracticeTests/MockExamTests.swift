@@ -42,7 +42,7 @@ struct MockExamTests {
     }
 
     @Test(
-        "a task that was judged ahead needs no replay at the end, and gets the same proof",
+        "a task that was graded early needs no replay at the exam's end, and gets the same proof",
         arguments: [true, false])
     func judgedAhead(isMock: Bool) throws {
         func proofs(judgesAhead: Bool) throws -> [String?] {
@@ -168,7 +168,7 @@ struct MockExamTests {
     }
 
     @Test(
-        "work that could not be saved before the time was up counts once the disk is writable again"
+        "if saving fails before the deadline, the work still counts when the disk becomes writable again"
     )
     func unsavedAtTheEnd() throws {
         let learner = try TestLearner(root: BuiltProgram.root)
@@ -312,7 +312,7 @@ struct MockExamTests {
         }
     }
 
-    @Test("`progress` does not recommend a lab on which a finished lab builds")
+    @Test("`progress` does not recommend a prerequisite of a lab that is already finished")
     func skipsPrerequisite() throws {
         let library = try TestLearner(root: BuiltProgram.root).library
         let labs = try ["0", "1", "42"].map { try library.lab($0) }

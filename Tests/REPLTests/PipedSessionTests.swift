@@ -41,7 +41,7 @@ struct PipedSessionTests {
         }
     }
 
-    @Test("prompts, lines and outputs are shown, and the last command's code is the session's")
+    @Test("a piped session shows prompts, input and output, and exits with the last exit code")
     func shows() throws {
         let (code, screen) = try run([
             "echo hello", "printf 'no newline'", "cat <<EOF", "a", "EOF", "ls /nowhere",
@@ -98,7 +98,7 @@ struct PipedSessionTests {
     }
 
     @Test(
-        "without labs, a word that needs them names the cause",
+        "if no labs are found, commands that need them say so",
         arguments: ["lab 3", "labs", "drill"])
     func withoutLabs(line: String) throws {
         #expect(try run([line]).screen.contains("no labs found: set KUBARIUM_HOME"))
@@ -112,7 +112,7 @@ struct PipedSessionTests {
     }
 
     @Test(
-        "a command that works or prints without an end is interrupted, and the next one runs",
+        "a command that computes or prints forever is interrupted, and the next one runs",
         arguments: [
             ("while true; do :; done", "worked without a pause"),
             ("cat /dev/zero > /dev/null", "worked without a pause"),

@@ -2,12 +2,12 @@ import TestSupport
 import Foundation
 import Testing
 
-/// The built program at a pseudo-terminal: what no test inside the process can show.
+/// Runs the built program in a pseudo-terminal, to test what in-process tests cannot.
 @Suite("The prompt at a terminal", .contained)
 struct PromptTests {
     private static let prompt = "[root@server4-master ~]$ "
 
-    /// A place for state and files, and the environment of a plain terminal.
+    /// Runs `body` with a folder for state and files, and with the environment of a plain terminal.
     private func withTerminal(
         _ arguments: [String], environment extra: [String: String] = [:],
         _ body: (PseudoTerminal, _ folder: String) throws -> Void
@@ -49,7 +49,7 @@ struct PromptTests {
         }
     }
 
-    @Test("completion, history, Ctrl-C, a shell in a container, an editor, Ctrl-D")
+    @Test("the prompt supports completion, history, Ctrl-C, container shells, editors and Ctrl-D")
     func session() throws {
         try withTerminal([]) { terminal, folder in
             try complete(terminal)
@@ -176,7 +176,7 @@ struct PromptTests {
             terminal.send("\u{1c}\u{1a}echo still $((40 + 3))\r")
             try terminal.expect("still 43\n")
             try terminal.expect(Self.prompt)
-            // A stop from outside takes the settings of the terminal away.
+            // Stopping the program externally resets the terminal's settings.
             try terminal.stopAndContinue()
             try terminal.expect(Self.prompt)
             terminal.send("echo 13\u{1b}[D2\r")
@@ -250,7 +250,7 @@ struct PromptTests {
         }
     }
 
-    @Test("for a screen reader nothing is drawn twice")
+    @Test("--plain-prompt never redraws text, so that it works with a screen reader")
     func plain() throws {
         try withTerminal(["--plain-prompt"]) { terminal, _ in
             terminal.send("kubectl get d\t\t")

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A program at a pseudo-terminal, typed at as a person would.
+/// Runs a program in a pseudo-terminal, and types into it as a person would.
 final class PseudoTerminal {
     private let master: Int32
     private let child: pid_t
@@ -18,7 +18,7 @@ final class PseudoTerminal {
         master = open("/dev/ptmx", O_RDWR | O_NOCTTY)
         var lock: Int32 = 0
         var number: Int32 = 0
-        // Swift does not see grantpt and its relatives; these are what they do.
+        // Swift does not import grantpt and related functions, so make the equivalent ioctl calls.
         guard master >= 0, ioctl(master, 0x4004_5431, &lock) == 0,
             ioctl(master, 0x8004_5430, &number) == 0
         else { throw Failure(description: "no pseudo-terminal") }
@@ -67,7 +67,7 @@ final class PseudoTerminal {
     /// Stops the program as a debugger would, gives its terminal the settings that an outer shell
     /// leaves, and lets it go on.
     func stopAndContinue() throws {
-        // The whole job, as a shell does it: after a snapshot the prompt is a child process.
+        // Stop the whole process group, as a shell does, because after a snapshot the prompt runs in a child process.
         kill(-child, SIGSTOP)
         var status: Int32 = 0
         guard waitpid(child, &status, WUNTRACED) == child else {
@@ -80,7 +80,7 @@ final class PseudoTerminal {
         kill(-child, SIGCONT)
     }
 
-    /// Waits until `text` is shown, and gives what came before it.
+    /// Waits until `text` is shown, and returns the output before it.
     @discardableResult
     func expect(_ text: String, within seconds: Int32 = 90) throws -> String {
         while true {
@@ -96,7 +96,7 @@ final class PseudoTerminal {
         }
     }
 
-    /// Waits for the end; gives the exit code.
+    /// Waits until the program exits, and returns its exit code.
     func wait() -> Int32 {
         while readMore(30) {}
         var status: Int32 = 0
@@ -115,7 +115,7 @@ final class PseudoTerminal {
         return true
     }
 
-    /// Without colours, bells and carriage returns; an unfinished sequence stays for the next look.
+    /// Removes colours, bells and carriage returns. An incomplete escape sequence is kept for the next call.
     private static func withoutEscapes(_ text: String) -> String {
         let scalars = Array(text.unicodeScalars)
         var result = String.UnicodeScalarView()

@@ -2,12 +2,12 @@ import TestSupport
 import Foundation
 import Testing
 
-/// A teacher's way with a lab of their own, at a pseudo-terminal.
+/// Tests a teacher's workflow for recording a lab, in a pseudo-terminal.
 @Suite("A recorded lab at a terminal", .contained)
 struct RecordedLabTests {
     private static let prompt = "[root@server4-master ~]$ "
 
-    @Test("record says how it works, and its file can be linted, verified, run and handed in")
+    @Test("record prints instructions, and its lab can be linted, verified, run and handed in")
     func recordedLab() throws {
         let program = BuiltProgram.url.path
         let folder = NSTemporaryDirectory() + "kubarium-record-" + UUID().uuidString
@@ -46,7 +46,7 @@ struct RecordedLabTests {
         #expect(run.wait() == 0)
         try start("submit", file, folder + "/shop.proof").expect("what you hand in")
 
-        // The task of a session that goes on fits the window, too.
+        // The task must also fit the window in a continued session.
         let again = try start("run", file)
         again.resize(columns: 40)
         try again.expect("[Y/n]")

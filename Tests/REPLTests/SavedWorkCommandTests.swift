@@ -2,7 +2,7 @@ import TestSupport
 import Foundation
 import Testing
 
-/// The program itself, in a folder of its own: what is on disk after it has ended or was killed.
+/// Runs the built program in a temporary folder, and checks the files that remain after it exits or is killed.
 @Suite("Saved work, from the command line", .contained)
 final class SavedWorkCommandTests {
     private static let prompt = "[root@server4-master ~]$ "
@@ -29,7 +29,7 @@ final class SavedWorkCommandTests {
         ]
     }
 
-    /// Both outputs of a run whose standard input has `lines`.
+    /// Runs the program with `lines` on standard input, and returns its standard output and standard error.
     @discardableResult
     private func run(_ arguments: String..., lines: [String] = [], code: Int32 = 0) throws -> String
     {
@@ -136,7 +136,7 @@ final class SavedWorkCommandTests {
     }
 
     @Test(
-        "submit warns exactly if grade would take the file for another learner",
+        "submit warns if and only if grade would assign the file to another learner",
         arguments: [
             ("ann", "Bob", "03-downward-env.proof", false),
             ("ann", "Ann Lee", "03-downward-env.proof", true),
@@ -186,7 +186,7 @@ final class SavedWorkCommandTests {
         #expect(try run("restore") == "the trash is empty\n")
     }
 
-    @Test("a recording that was killed goes on with --continue")
+    @Test("--continue resumes a recording whose process was killed")
     func record() throws {
         let lines = ["# Make shop.", "kubectl create configmap shop"]
         try kill("record", folder + "/shop.txt", "--pace", "instant", after: lines)
@@ -196,7 +196,7 @@ final class SavedWorkCommandTests {
         #expect(text("shop.txt.unfinished") == nil)
     }
 
-    @Test("undo from a snapshot of the process stays in its attempt and restores the folder's file")
+    @Test("undo through a process snapshot continues the same attempt, and restores a deleted file")
     func snapshot() throws {
         try put("mine", "w/a")
         let lines = ["clock advance 6h", "touch b", "rm a", "undo", "touch c"]

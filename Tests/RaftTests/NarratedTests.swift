@@ -107,7 +107,7 @@ extension Stage {
         if words.last == "quietly" { told = [] }
     }
 
-    /// `part 1 2 / 3 4 5`: the two sides do not hear each other.
+    /// Partitions the members. For example, `part 1 2 / 3 4 5` drops all messages between the two sides.
     private mutating func part(_ words: [String]) {
         let left = Set(words.dropFirst().prefix { $0 != "/" }.compactMap { UInt64($0) })
         for from in everyone {

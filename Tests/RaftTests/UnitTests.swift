@@ -18,7 +18,7 @@ struct RaftLogTests {
         #expect(log.lastIndex == 4)
     }
 
-    @Test("a conflict shortens the log, and the disk has to write again from there")
+    @Test("a conflicting entry truncates the log, and the disk is rewritten from that index")
     func conflict() {
         var log = RaftLog(entries: entries([1, 1, 2, 2]))
         let previous = Position(term: 1, index: 2)
@@ -34,7 +34,7 @@ struct RaftLogTests {
         #expect(log.entries.map(\.term) == [1, 1, 2])
     }
 
-    @Test("the later term is more up to date, however short its log (§5.4.1)")
+    @Test("a log with a later last term is more up to date, even if it is shorter (§5.4.1)")
     func upToDate() {
         #expect(Position(term: 2, index: 9) < Position(term: 3, index: 1))
         #expect(Position(term: 3, index: 1) < Position(term: 3, index: 2))
@@ -53,13 +53,13 @@ struct RaftLogTests {
 
 @Suite("Quorum", .contained)
 struct QuorumTests {
-    @Test("more than half have to agree", arguments: [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3)])
+    @Test("a quorum is a strict majority", arguments: [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3)])
     func size(voters: Int, needed: Int) {
         let quorum = Quorum(voters: (1...voters).map { NodeID(UInt64($0)) })
         #expect(quorum.size == needed)
     }
 
-    @Test("an election is lost once it cannot be won")
+    @Test("an election is lost as soon as a majority becomes impossible")
     func verdict() {
         let quorum = Quorum(voters: [1, 2, 3, 4])
         #expect(quorum.verdict([1: true, 2: true]) == .open)

@@ -65,7 +65,7 @@ struct NeighbourTests {
         #expect(Self.places(Self.pod("x", Self.near("cache", "zone")), cluster).nodes.isEmpty)
     }
 
-    @Test("replicas on a node are one group, which a pod leaves when its deletion begins")
+    @Test("the cache groups a node's replicas, and moves a terminating pod to a separate group")
     func groups() {
         var cache = SchedulerCache()
         cache.setNode(Node(name: "a1"))
@@ -109,7 +109,7 @@ struct NeighbourTests {
         #expect(keeps.reasons == ["node(s) didn't match pod anti-affinity rules"])
     }
 
-    @Test("neighbours of other namespaces count if the namespace is selected")
+    @Test("pod affinity sees pods of another namespace only if namespaceSelector matches it")
     func namespaceSelector() {
         var cluster = Self.cluster(["b2": [Self.pod("db", app: "db", namespace: "data")]])
         cluster.namespaces = ["data": ["team": "storage"], "default": [:]]

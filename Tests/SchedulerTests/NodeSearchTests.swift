@@ -5,7 +5,7 @@ import Testing
 
 @Suite("The search for feasible nodes", .contained)
 struct NodeSearchTests {
-    @Test("a small cluster is searched fully, a large one in parts, and a named node alone")
+    @Test("a search tests all nodes of a small cluster, but a part or a named node of a large one")
     func turns() {
         var search = NodeSearch()
         func tested(_ count: Int, named: [Int] = []) -> [Int] {

@@ -25,7 +25,7 @@ struct QueueTimerTests {
         return queue
     }
 
-    @Test("each pod is due five minutes after its attempt, unless it was removed")
+    @Test("an unschedulable pod is retried five minutes after its attempt, unless it was removed")
     func timeouts() throws {
         var queue = try queue(pods: 3)
         queue.remove(NamespacedName(namespace: "default", name: "p0"))

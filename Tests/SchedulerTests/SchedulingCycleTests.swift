@@ -52,7 +52,7 @@ struct SchedulingCycleTests {
         #expect(chosen == "idle")
     }
 
-    @Test("an init container does not count with a sidecar that starts after it")
+    @Test("an init container's request is not added to that of a sidecar that starts after it")
     func sidecars() {
         var pod = pod(cpu: "100m").pod
         pod.value["spec"]["initContainers"] = [
@@ -108,7 +108,7 @@ struct SchedulingCycleTests {
         #expect(chosen == "b")
     }
 
-    @Test("a pod that names its nodes is tried on no other")
+    @Test("a pod whose affinity names specific nodes is tried only on those nodes")
     func namedNodes() {
         var pod = Pod(namespace: "default", name: "daemon")
         pod.value["spec"] = [
@@ -152,7 +152,7 @@ struct SchedulerCacheTests {
         return pod
     }
 
-    @Test("a pod seen before its node counts once the node is there, and again when it comes back")
+    @Test("a pod that is cached before its node counts whenever the node is added or re-added")
     func early() {
         var cache = SchedulerCache()
         cache.setPod(bound("first"))
@@ -177,7 +177,7 @@ struct SchedulingQueueTests {
         return pod
     }
 
-    @Test("higher priority first, then the one that came first")
+    @Test("the scheduling queue orders pods by priority, and then by arrival")
     func order() {
         var queue = SchedulingQueue()
         for pod in [pod("a"), pod("b"), pod("vip", priority: 9)] { queue.add(pod, at: now) }

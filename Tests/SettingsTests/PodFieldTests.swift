@@ -8,9 +8,9 @@ import Testing
 @Suite("The fields of a pod", .contained)
 struct PodFieldTests {
     private enum Treatment: String {
-        /// It has upstream's effect. Each field inside it needs a treatment, too.
+        /// The field has the same effect as upstream. Each of its subfields needs a treatment too.
         case acts
-        /// It is copied into another object, whose fields these are.
+        /// The field is a template that is copied into another object, which owns its subfields.
         case copied
         /// The kubelet does not start the pod, and names the field.
         case refused
@@ -134,7 +134,7 @@ struct PodFieldTests {
         PodSchedulingGate acts: name
         """
 
-    /// By type and field, as in `PodSpec.hostname`.
+    /// Keyed by type and field, such as `PodSpec.hostname`.
     private var treatments: [String: Treatment] = [:]
 
     init() {

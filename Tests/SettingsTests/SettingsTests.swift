@@ -17,7 +17,7 @@ struct SettingsTests {
     }
 
     @Test(
-        "no table has a key twice, or a flag for a field that it lacks",
+        "no settings table has a duplicate key, or a flag that refers to a missing field",
         arguments: SettingTable.all.map(\.program))
     func tables(_ program: String) throws {
         let table = try #require(SettingTable.all.first { $0.program == program })
@@ -34,7 +34,7 @@ struct SettingsTests {
         #expect(try settings(.etcd, "-name a --data-dir=b").text("--name") == "a")
     }
 
-    @Test("a flag wins over its field, and unknown fields are returned")
+    @Test("a flag overrides its configuration field, and unknown fields are returned")
     func fields() throws {
         var read = try settings(.kubelet, "--max-pods=5")
         let unknown = try read.add(
@@ -46,7 +46,7 @@ struct SettingsTests {
         #expect(try read.add(file: ["logging": .null]).isEmpty)
     }
 
-    @Test("an unsimulated setting is reported once, unless Kubarium behaves as its value says")
+    @Test("an unsimulated setting is reported once, unless its value matches Kubarium's behaviour")
     func announcing() throws {
         let read = try settings(.apiServer, "--allow-privileged=true --profiling=true --v=2")
         for _ in 0..<2 { #expect(try read.announceUnsimulated() == ["--profiling"]) }

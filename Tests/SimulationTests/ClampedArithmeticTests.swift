@@ -4,7 +4,7 @@ import Testing
 
 @Suite("numbers and times from outside", .contained)
 struct ClampedArithmeticTests {
-    @Test("a result that does not fit is the nearest that does")
+    @Test("a result that would overflow is clamped to the nearest representable value")
     func clamped() {
         #expect(Int64.max.addingOrClamped(1) == .max)
         #expect(Int64.min.addingOrClamped(-1) == .min)

@@ -12,7 +12,7 @@ struct EndlessWorkTests {
         return told
     }
 
-    @Test("the clock moves on, and the task that wakes itself is named once")
+    @Test("a task that never sleeps is reported once, and the clock still advances")
     func spinningTask() throws {
         let told = told()
         let task = simulation.spawn("spinner") { [simulation] in
@@ -43,13 +43,13 @@ struct EndlessWorkTests {
         simulation.advance(to: end)
         #expect(told.value.map(\.component) == ["web-controller"])
         #expect(told.value.map(\.object) == ["default/web"])
-        // Stops at the last step before the end, and is due again at once.
+        // The clock stops at the last step before `end`, and the loop is scheduled to run again.
         #expect(simulation.now <= end)
         #expect(simulation.nextTimer.map { $0 > simulation.now } ?? false)
         task.cancel()
     }
 
-    @Test("the driver can stop in the middle, and a replay takes the same steps")
+    @Test("pausing the driver during endless work does not change the timing of that work")
     func determinism() {
         func ticks(stops: Int) -> [Int64] {
             let simulation = Simulation(seed: 1, jobsPerInstant: 50_000)

@@ -7,7 +7,7 @@ import Testing
 struct MemoTests {
     private final class Calls: Sendable { let count = Atomic(0) }
 
-    @Test("a result is computed once, also if it is nil, until many others have followed it")
+    @Test("Memo computes each result once, even nil, until newer results evict it")
     func once() {
         let calls = Calls()
         let halves = Memo<Int, Int?>(capacity: 4) {

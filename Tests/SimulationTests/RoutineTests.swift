@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Routines", .contained)
 struct RoutineTests {
-    /// What a loop has done: the instants of the passes that ran, and the number of all passes.
+    /// When each executed pass ran, and the total number of passes, including skipped ones.
     private struct Record {
         var passes: [SimulatedInstant] = []
         var count = 0
@@ -72,7 +72,7 @@ struct RoutineTests {
     }
 
     @Test(
-        "a write in a pass is a change, unless the pass repeats that kind of write",
+        "a write during a pass prevents skipping, unless the pass declares it as repeating",
         arguments: [Routine.Write.file, .commit])
     func writes(repeated: Routine.Write) throws {
         let simulation = Simulation(seed: 1)

@@ -21,7 +21,7 @@ struct ShutDownTests {
         Confined(Simulation(seed: 2), value)
     }
 
-    @Test("tasks are cancelled in the order of their start, and the clock stays")
+    @Test("shutdown cancels tasks in their start order, and does not advance the clock")
     func order() {
         let simulation = Simulation(seed: 1)
         let ended = notebook([Int]())
@@ -55,7 +55,7 @@ struct ShutDownTests {
         #expect((inside + [outside]).map(\.isShutDown) == [true, true, false])
     }
 
-    @Test("a test's simulations belong to its scope, also on a thread of its own")
+    @Test("a simulation belongs to its test's scope, even if another thread creates it")
     func scopeOfTest() async throws {
         try await onOwnThread { _ = Simulation(seed: 7) }
         let scope = try #require(SimulationScope.current)
@@ -126,7 +126,7 @@ struct ShutDownTests {
         #expect(simulation.taskCount == 3)
     }
 
-    @Test("a checkpoint comes when the driver pauses, and within a long run")
+    @Test("a checkpoint occurs when the driver pauses, and periodically during a long run")
     func checkpoints() throws {
         let simulation = Simulation(seed: 1)
         let count = notebook(0)

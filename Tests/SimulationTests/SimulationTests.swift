@@ -42,7 +42,7 @@ struct SimulationTests {
         #expect(start.duration(to: simulation.now) == .seconds(5))
     }
 
-    @Test("a run that can never end says so")
+    @Test("a run that can never finish throws SimulationStalled")
     func stalled() {
         let simulation = Simulation(seed: 1)
         #expect(throws: SimulationStalled.self) {
@@ -52,7 +52,7 @@ struct SimulationTests {
         }
     }
 
-    @Test("a full pipe makes its writer wait; a closed one breaks it")
+    @Test("a full pipe blocks its writer, and writing to a closed pipe fails")
     func pipes() throws {
         let simulation = Simulation(seed: 1)
         let pipe = BytePipe(simulation, capacity: 4)
@@ -76,7 +76,7 @@ struct SimulationTests {
         #expect(Array(read.joined()).prefix(7) == [1, 2, 3, 4, 5, 6, 7])
     }
 
-    @Test("work injected by another thread runs inside")
+    @Test("work that another thread injects runs inside the simulation")
     func injected() throws {
         let simulation = Simulation(seed: 1)
         let mailbox = Mailbox<Int>(simulation)
@@ -208,7 +208,7 @@ struct SimulationTests {
         #expect(uids[0] == Simulation(seed: 7).random("uids").uuid())
     }
 
-    @Test("civil time goes there and back")
+    @Test("civil time survives a round trip")
     func civilTime() throws {
         let time = try #require(CivilTime(rfc3339: "2023-03-15T22:12:07.25+08:00"))
         #expect(time.rfc3339(fractionDigits: 2) == "2023-03-15T22:12:07.25+08:00")
@@ -220,7 +220,7 @@ struct SimulationTests {
         #expect(future.instant > time.instant)
     }
 
-    @Test("one stream's draws do not shift another's")
+    @Test("drawing from one random stream does not affect another stream")
     func streams() {
         let one = Simulation(seed: 7)
         let two = Simulation(seed: 7)
@@ -228,7 +228,7 @@ struct SimulationTests {
         #expect(one.random("names").nameSuffix() == two.random("names").nameSuffix())
     }
 
-    @Test("a wait with a time limit tells a wake-up, the limit and a cancellation apart")
+    @Test("a wait with a timeout distinguishes a wake-up, a timeout and a cancellation")
     func limitedWait() throws {
         let simulation = Simulation(seed: 1)
         let queue = WaitQueue(simulation)

@@ -28,7 +28,7 @@ struct TemplateTests {
     }
 
     @Test(
-        "a program without bounds is stopped",
+        "a template that needs too much time, memory or nesting is stopped",
         arguments: [
             #"{{ include "t" . }}"#, #"{{ repeat 99999999999 "x" }}"#, "{{ until 99999999999 }}",
             "{{ $x := 1 }}{{ range 99 }}{{ $x = list $x $x }}{{ end }}",

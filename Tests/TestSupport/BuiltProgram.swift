@@ -8,7 +8,7 @@ package enum BuiltProgram {
     package static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent().path
 
-    /// It lies beside the tests' own executable.
+    /// The program is in the same folder as the test executable.
     package static let url = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
         .deletingLastPathComponent().appendingPathComponent("kubarium")
 

@@ -24,7 +24,7 @@ package final class MemoryComputer: Computer {
         }
     }
 
-    /// By the parts of the path. The working directory is the root.
+    /// Keyed by path components. The working directory is the root.
     private let nodes = Locked<[[String]: Node]>([[]: Node()])
     private let program: (@Sendable ([UInt8]) -> [UInt8])?
 
@@ -99,7 +99,7 @@ package final class MemoryComputer: Computer {
             case .appending: earlier + bytes
             }
         nodes.withLock {
-            // The root counts all writes, so a file that is made again gets no earlier version.
+            // The root counts all writes, so that a recreated file never reuses an earlier version.
             $0[[]]?.writes += 1
             $0[key] = Node(
                 bytes: whole, mode: mode ?? old?.mode ?? 0o644, writes: $0[[]]?.writes ?? 0)

@@ -5,7 +5,7 @@ package enum Recordings {
     /// One recorded command.
     package struct Exchange: Sendable {
         package var command: String
-        /// With its last newline, and with the marks `[stderr]` and `[exit N]`.
+        /// The output, including its final newline and the marks `[stderr]` and `[exit N]`.
         package var output: String
 
         /// The output up to the first mark.

@@ -3,7 +3,7 @@ import Foundation
 extension Array {
     /// The cases of a test that this process runs: all, unless `Tests/long.txt` divides the test among processes.
     ///
-    /// With `KUBARIUM_SHARE=2/4` they are the second, the sixth, the tenth and so on.
+    /// For example, `KUBARIUM_SHARE=2/4` selects every fourth case, starting with the second.
     package var share: [Element] {
         let text = ProcessInfo.processInfo.environment["KUBARIUM_SHARE"] ?? ""
         let numbers = text.split(separator: "/").compactMap { Int($0) }

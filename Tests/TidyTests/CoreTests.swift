@@ -45,7 +45,7 @@ struct CoreTests {
         return core.sorted().flatMap { modules[$0] ?? [] }
     }
 
-    @Test("the core imports no module of the system, and leaves files to its Computer")
+    @Test("the core imports no system module, and accesses files only through Computer")
     func portable() throws {
         let sources = try coreSources()
         let allowed = Self.libraries.union(sources.map { String($0.path.split(separator: "/")[2]) })

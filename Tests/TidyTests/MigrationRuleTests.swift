@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Stored work becomes today's value when it is read, so no other module has a reason to know the past.
+/// Stored work is converted to the current format when it is read, so no other module needs to know older formats.
 @Suite("Only Migration knows earlier releases", .contained)
 struct MigrationRuleTests {
     private static let migration = "Sources/Teaching/Migration/"
@@ -27,7 +27,7 @@ struct MigrationRuleTests {
             && line.range(of: pattern, options: .regularExpression) != nil
     }
 
-    /// Each line outside `folders` that `isForbidden`, with its place.
+    /// Returns each line outside `folders` for which `isForbidden` is true, with its location.
     private func lines(outside folders: [String], where isForbidden: (String) -> Bool) throws
         -> [String]
     {

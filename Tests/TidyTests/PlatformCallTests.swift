@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What only Linux or glibc has stays in the module `Platform`.
+/// Calls that are specific to Linux or glibc belong in the module `Platform`.
 @Suite("Calls of Linux and glibc", .contained)
 struct PlatformCallTests {
     private static let calls = [
@@ -12,7 +12,7 @@ struct PlatformCallTests {
         #"\b(posix_spawn|epoll_|inotify_|memfd_|sched_[gs]etaffinity|pipe2|accept4|renameat2)"#,
     ].joined(separator: "|")
 
-    @Test("only Platform makes them, and other modules import Glibc only under a condition")
+    @Test("only Platform makes Linux-specific calls, and other modules import Glibc conditionally")
     func onlyPlatform() throws {
         let calls = try NSRegularExpression(pattern: Self.calls, options: .anchorsMatchLines)
         let found = try TidyTests.sources().filter { source in

@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The few rules of style that a machine can check: what would break determinism, and what docs
-/// promise of the sources.
+/// Checks the style rules that can be automated: that nothing breaks determinism, and that the sources
+/// match what the docs say about them.
 @Suite("Tidy", .contained)
 struct TidyTests {
     static let root = URL(fileURLWithPath: #filePath)
@@ -109,7 +109,7 @@ struct TidyTests {
         #expect(lines.filter { Self.code($0).contains(/\p{Han}([,;:?]|\s\()/) } == [])
     }
 
-    @Test("the scan finds what it looks for")
+    @Test("the determinism scan detects banned code, and ignores comments")
     func scanFinds() {
         for bad in [
             "Task { await x() }", "try await Task.sleep(for: x)", "let now = Date()",
@@ -124,7 +124,7 @@ struct TidyTests {
         #expect(Self.code("    // Task { is bad }").isEmpty)
     }
 
-    @Test("every component says what it is in a README of at most 60 lines")
+    @Test("every component has a README of at most 60 lines")
     func readmes() throws {
         let folders = Set(try Self.sources().map { $0.path.split(separator: "/").prefix(3) })
         for folder in folders {
@@ -136,7 +136,7 @@ struct TidyTests {
         }
     }
 
-    @Test("fidelity.md lists every place that says how it differs")
+    @Test("fidelity.md lists every `Differs:` comment in the sources")
     func fidelity() throws {
         let page = Self.root.appendingPathComponent("docs/reference/fidelity.md")
         let text = try String(contentsOf: page, encoding: .utf8)

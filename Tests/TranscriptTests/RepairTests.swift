@@ -17,7 +17,7 @@ struct OutputRepairTests {
         return lines
     }
 
-    @Test("the words that still match keep their patterns")
+    @Test("repairing an expected output keeps the patterns of words that still match")
     func table() {
         #expect(
             repaired(
@@ -29,7 +29,7 @@ struct OutputRepairTests {
                 == ["NAME  READY  STATUS   AGE", "web   1/1    Running  ${:age}", "..."])
     }
 
-    @Test("new lines are literal, lines that are gone are dropped")
+    @Test("a repair adds new lines literally, and drops lines that no longer appear")
     func lines() {
         #expect(
             repaired(["a: 1", "b: ${:rv}", "c: 3"], ["a: 1", "x y", "b: 17"])
@@ -38,7 +38,7 @@ struct OutputRepairTests {
         #expect(repaired(["gone"], []) == [])
     }
 
-    @Test("a hole that is bound to something else is not kept")
+    @Test("a repair replaces a named hole that is already bound to a different value")
     func bound() {
         #expect(
             repaired(["v ${v:rv} of ${v:rv}"], ["v 7 of 8"], [], [:]) == ["v ${v:rv} of 8"])
@@ -74,7 +74,7 @@ struct TranscriptRewriterTests {
 
         """
 
-    @Test("only the outputs that change are touched")
+    @Test("rewriting a transcript changes only the outputs that differ")
     func rewrites() throws {
         let commands = try Transcript(parsing: text).commands
         let new = TranscriptRewriter(text).rewritten([

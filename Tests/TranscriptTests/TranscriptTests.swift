@@ -82,7 +82,7 @@ struct TranscriptTests {
         #expect(throws: LinePattern.UnknownHoleType.self) { try difference(["${:colour}"], [""]) }
     }
 
-    @Test("without holes a line is literal, blanks included")
+    @Test("a line without holes must match literally, including its spaces")
     func literal() throws {
         #expect(try difference(["a  b"], ["a   b"]) != nil)
         #expect(try difference(["a"], ["a", "b"])?.found == "b")

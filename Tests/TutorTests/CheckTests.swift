@@ -18,7 +18,7 @@ struct CheckTests {
         return open
     }
 
-    /// Kubarium's lines after the last of `commands`, without the line for scripts.
+    /// Types `commands`, and returns Kubarium's messages after the last one, without the status line for scripts.
     private func said(in open: OpenLab, after commands: String...) -> [String] {
         let screens = commands.map { open.window.type($0) }
         return (screens.last ?? "").split(separator: "\n").filter { $0.hasPrefix("## ") }
@@ -184,7 +184,7 @@ struct CheckTests {
         #expect(said(in: open, after: "etcdctl members") == ["etcdctl has no command members"])
     }
 
-    @Test("`check` gives the cause that `why` knows in place of the lab's advice")
+    @Test("if `why` finds a cause, `check` shows that cause instead of the lab's advice")
     func cause() throws {
         let open = try lab(
             "goal: deployment/web has {.status.readyReplicas} = 2\nname: Two pods\nmissing: Be patient."

@@ -13,7 +13,7 @@ import Transcript
 struct ExplanationTests {
     private static let host = Prompt(terminal: "", text: "[root@server4-master ~]$ ")
 
-    /// A command that has failed, its output, and what is to be explained.
+    /// A failed command, its output, and the expected explanation.
     struct Try: Sendable, CustomTestStringConvertible {
         let typed: String
         let output: [String]

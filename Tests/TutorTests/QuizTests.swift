@@ -239,7 +239,7 @@ struct QuizTests {
             return shown.withLock { exchange(&$0.new, with: "") }
         }
 
-        /// What an English teacher gives the proof and the console text. A console text is not evidence of understanding.
+        /// The English verdicts on the proof and the console text. A console text is not evidence of understanding.
         var graded: [Verdict] {
             let workbench = LabWorkbench(
                 library: LabLibrary(root: Self.root, language: .english), texts: Texts(.english))

@@ -92,7 +92,7 @@ struct TestOnCopyTests {
     ]
 
     @Test(
-        "a setting accepts each spelling of the same thing, and nothing else",
+        "a goal on a setting accepts every equivalent spelling, and nothing else",
         arguments: settings.indices)
     func spellings(_ index: Int) throws {
         let (state, command, holds) = Self.settings[index]
@@ -114,7 +114,7 @@ struct TestOnCopyTests {
         #expect(open.step == nil)
     }
 
-    @Test("a pod that its liveness probe ends does not work")
+    @Test("a pod that its liveness probe kills fails the test `works`")
     func probe() throws {
         let open = try OpenLab("goal: pod/p is there\ntest: pod/p works", Self.never)
         open.window.type(Self.pod("livenessProbe: {httpGet: {port: 81}, initialDelaySeconds: 20}"))

@@ -51,7 +51,7 @@ final class FileKeeperTests {
         #expect(entry.path == work.path + "/a" && entry.mode == 0o755 && entry.cause == "rm a")
     }
 
-    @Test("only the bytes that the caller wrote last are dropped without a copy")
+    @Test("an overwritten file goes to the trash, unless it still has the caller's last write")
     func superseding() throws {
         var keeper = FileKeeper(cause: "", trash: trash())
         let own = Array("own".utf8)
@@ -60,7 +60,7 @@ final class FileKeeperTests {
         #expect(try texts(in: trash()) == ["edited"])
     }
 
-    @Test("the oldest entries make room, but never for the same command's later ones")
+    @Test("a full trash drops its oldest entries, but never those of the current command")
     func bounded() throws {
         let trash = trash(entries: 3)
         for number in 1...5 {
@@ -82,7 +82,7 @@ final class FileKeeperTests {
         #expect(text("a") == long)
     }
 
-    @Test("the second folder takes what the first cannot; without one, the file stays")
+    @Test("the trash falls back to its second folder; without one, the file is not removed")
     func unwritable() throws {
         var keeper = FileKeeper(cause: "", trash: Trash(folders: ["/dev/null/trash"]))
         #expect(throws: FileProblem.notKept(.notAFolder)) { try keeper.remove(put("a", "a")) }
@@ -93,7 +93,7 @@ final class FileKeeperTests {
         #expect(try texts(in: two) == ["a"])
     }
 
-    @Test("entries of both folders have different numbers, which stay as they were listed")
+    @Test("entries in two trash folders get distinct numbers that do not change later")
     func twoFolders() throws {
         for (folder, text) in [("trash", "a"), ("trash", "b"), ("spare", "c"), ("spare", "d")] {
             var keeper = FileKeeper(cause: "", trash: Trash(folders: [base + "/" + folder]))

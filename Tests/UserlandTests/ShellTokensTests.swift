@@ -26,7 +26,7 @@ struct ShellTokensTests {
         #expect(words("cat <<EOF\nit's\nEOF\nls") == ["cat", "EOF", "ls"])
     }
 
-    @Test("an unfinished or wrong word is still returned")
+    @Test("the tokenizer still returns an unfinished or invalid word")
     func unfinished() {
         #expect(words("cat 'my fi") == ["cat", "my fi"])
         #expect(ShellTokens("cat 'my fi").openQuote == "'")

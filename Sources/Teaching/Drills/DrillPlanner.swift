@@ -10,8 +10,7 @@ package struct DrillSuggestion: Sendable {
         /// The learner has never tried this drill, and had trouble with a lab that teaches its
         /// subject.
         case weakLab
-        /// The drill practises a skill that the learner's exam requires and that the learner has
-        /// never practised.
+        /// The drill practises a skill that the learner's exam requires but the learner has never practised.
         case newCompetency
         case new
         case solved
@@ -34,8 +33,8 @@ struct DrillPlanner {
     let tries: [Try]
     private let practice: DrillHistory
     private let catalog: FaultCatalog
-    /// For each skill that the learner's exam requires, the faults and tasks that practise the
-    /// skill, and the percentage that the skill's subject area has in the exam.
+    /// One element for each skill that the learner's exam requires. `entries` are the faults and tasks that
+    /// practise the skill, and `percent` is the weight of the skill's subject area in the exam.
     private let competencies: [(entries: [CatalogEntry], percent: Int)]
 
     /// The number of other drills that must come before a fault or task is repeated.
@@ -64,9 +63,9 @@ struct DrillPlanner {
         reason(for: entry) <= .weakTopic || percent(of: entry) > 0
     }
 
-    /// Returns the `entries` that suit the learner: those that the learner's exam covers, or
-    /// without an exam those of the finished labs. Entries that went badly are also kept, unless
-    /// `keepsToCurriculum` is true.
+    /// Returns the `entries` that suit the learner: those that the learner's exam covers or, if
+    /// there is no exam, those that belong to finished labs. Entries with which the learner had
+    /// trouble are also kept, unless `keepsToCurriculum` is true.
     ///
     /// If the exam or the labs cover no entry, all entries are returned.
     func prepared(among entries: [CatalogEntry]) -> [CatalogEntry] {

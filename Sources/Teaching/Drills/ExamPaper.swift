@@ -10,7 +10,7 @@ package struct ExamPaper: Codable, Hashable, Sendable {
     /// One task of a learner's exam.
     package struct Item: Sendable {
         package let name: DrillName
-        /// The name of the exam's subject area for which this task counts.
+        /// The name of the exam's subject area to which this task belongs.
         package let domain: String?
     }
 

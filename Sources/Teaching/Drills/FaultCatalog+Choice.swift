@@ -75,7 +75,7 @@ extension FaultCatalog {
         return DrillName(faults: keys, seed: seed, level: level)
     }
 
-    /// Returns the keys of all faults or tasks in a drill that is built around `entry`.
+    /// Returns the keys of all faults or tasks in a drill that is based on `entry`.
     ///
     /// At level 3, the drill gets a second fault, and one of the two faults hides the other. The
     /// hiding fault comes first. The result is nil if every suitable second fault is in `used`.

@@ -74,8 +74,8 @@ extension [Receipt] {
 }
 
 extension Receipt {
-    /// The receipt as a proof stores it, such as `create 3 done 1678918209120000000`. For a step
-    /// from an earlier attempt, the release and the lab version of that attempt follow.
+    /// The receipt as a proof stores it, such as `create 3 done 1678918209120000000`. A step from
+    /// an earlier attempt also has that attempt's release and lab version.
     package var words: [String] {
         [step, String(points), isShown ? "shown" : "done", String(instant.nanosecondsSinceEpoch)]
             + [carriedFrom?.release.description, carriedFrom?.version?.description]

@@ -1,8 +1,7 @@
 package import Labs
 import Session
 
-/// Decides whether a step counts if a hand-in records the step as finished (a receipt), but the
-/// replay of the hand-in does not finish the step.
+/// Decides whether a step earns points when the hand-in has a receipt for it, but the replay does not finish it.
 package enum ReceiptTrust: Sendable {
     /// Every recorded step counts. Used when learners check their work, and for
     /// `grade --any-version`.

@@ -1,4 +1,4 @@
-/// What the terminal shows in the replay of a proof. `submit N FILE.txt` writes it above the proof.
+/// The terminal output of a proof's replay. `submit N FILE.txt` writes this output above the proof.
 package struct ReplayedScreen: Sendable, Hashable, Codable {
     package let text: String
     /// For each finished step, the number of lines up to the end of that step.

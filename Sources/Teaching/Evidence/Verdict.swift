@@ -82,12 +82,12 @@ package struct Verdict: Sendable, Hashable, Codable {
     /// Whether the hand-in is a proof from the running release, and yet its replay gives a
     /// different result. Such a proof earns points only if `isSealed` is true.
     package var replayDiffers = false
-    /// Whether the hand-in is a valid proof from another release of Kubarium, and all its recorded
-    /// steps are trusted. The teacher needs no warning about such a proof.
+    /// Whether the hand-in is a valid proof from another release of Kubarium, with only trusted
+    /// steps. The teacher needs no warning about such a proof.
     package var isOfEarlierRelease = false
     /// The output lines in a copied terminal text that match no replay, in the order of the text.
     package var differences: [OutputDifference] = []
-    /// What the judge's replay has shown, if the judge was asked to keep that and the replay was exact.
+    /// The terminal output of the judge's replay. Set only if the caller requested it and the replay was exact.
     package var screen: ReplayedScreen?
 
     package init(

@@ -32,7 +32,7 @@ package struct Grader {
         /// Whether only proofs count. If true, text copied from a terminal earns 0 points.
         package var takesOnlyProofs = false
         /// How many forked processes judge in parallel. Forking requires that this process has one
-        /// thread. If nil, this process judges by itself, without time or memory limits.
+        /// thread. If nil, this process judges all hand-ins itself, without time or memory limits.
         package var jobs: Int?
         /// The processor time that one hand-in may take.
         package var secondsPerFile = Judge.secondsPerFile
@@ -205,7 +205,7 @@ extension Verdict {
     fileprivate func withSteps(inOrderOf lab: Lab) -> Verdict {
         let ordered = lab.steps.compactMap { step in steps.first { $0.name == step.name } }
         var verdict = self
-        // If the hand-in was made for another version of the lab, with other steps, keep its order.
+        // If the hand-in was made for a version of the lab with different steps, keep the hand-in's order.
         if ordered.count == steps.count { verdict.steps = ordered }
         return verdict
     }

@@ -59,8 +59,7 @@ extension Judge {
         return result
     }
 
-    /// Judges `text`, which may also be a file of `submit` with a readable copy above the proof. Edits
-    /// in that copy are reported.
+    /// Judges `text`. If `submit` wrote `text` with a readable copy above the proof, edits in that copy are reported.
     package func verdict(
         ofFile text: String, in fresh: LabWorkbench.FreshSession? = nil, convertAndJudge: Conversion
     ) -> Verdict {
@@ -81,7 +80,7 @@ extension Judge {
         return verdict
     }
 
-    /// Returns how many times the usual processor time the judge gets for `text`.
+    /// Returns the factor by which the judge's usual processor time is multiplied for `text`.
     ///
     /// A session warns the learner when its replay becomes too slow. Earlier releases could not warn that
     /// `clock advance` now takes up to six times as long in a busy cluster, so their proofs get more time.

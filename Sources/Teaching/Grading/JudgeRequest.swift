@@ -1,12 +1,12 @@
 import Evidence
 package import Labs
 
-/// What a class's server asks of `kubarium judge`. The server has several threads, so it cannot fork a
-/// judge with limits itself.
+/// A request from a class's server to `kubarium judge`. The server has several threads, so it
+/// cannot itself fork a process that judges with resource limits.
 ///
 /// The request is the command's input, and a `JudgeReply` is its output, both as JSON.
 package enum JudgeRequest: Codable, Sendable {
-    /// Judges a file of `learner`, whichever seed it has. `seedWord` is the class word.
+    /// Judges a file from `learner`, regardless of the file's seed. `seedWord` is the class word.
     case handIn([UInt8], lab: String, learner: String, seedWord: String?)
     /// Judges the ended exams in the state folder.
     case endedExams
@@ -20,7 +20,7 @@ package enum JudgeRequest: Codable, Sendable {
 package enum JudgeReply: Codable, Sendable {
     /// What a hand-in is worth. `reason` says why the first points were lost, or why the file cannot be judged.
     case score(Score, reason: String?)
-    /// Why tasks were not judged, or why a moment is no exercise. Empty if all is well.
+    /// Why tasks were not judged, or why a `Moment` is not usable as an exercise. Empty if there is no problem.
     case problems([String])
     /// The JSON that the page shows for a replay.
     case replay(String)

@@ -6,7 +6,7 @@ package struct Appearance: Sendable, Equatable {
     }
 
     package var usesColour: Bool
-    /// For screen readers: whole lines, no colours, nothing drawn a second time.
+    /// Whether the output is for a screen reader: only whole lines, without colours and without redrawing.
     package var isPlain: Bool
 
     package init(usesColour: Bool = false, isPlain: Bool = false) {
@@ -14,8 +14,8 @@ package struct Appearance: Sendable, Equatable {
         self.isPlain = isPlain
     }
 
-    /// What was chosen on the command line counts first, then the environment (`NO_COLOR`, `TERM`,
-    /// `KUBARIUM_SCREEN_READER`), then whether output goes to a terminal.
+    /// Chooses the appearance. Command-line options take precedence over the environment (`NO_COLOR`, `TERM`,
+    /// `KUBARIUM_SCREEN_READER`), which takes precedence over whether output goes to a terminal.
     package init(
         colour: ColourChoice, isPlain: Bool, environment: [String: String], isTerminal: Bool
     ) {

@@ -9,7 +9,8 @@ enum Caution {
     /// `exit` would end a cluster with several control-plane nodes, which is not saved. Learners move between machines
     /// there, and easily type one `exit` too many.
     case endsCluster
-    /// `yes` is probably meant for a lab's question. The program would push the whole lab out of the terminal's scrollback.
+    /// `yes` is probably meant as the answer to a lab's question. The output of the program `yes`
+    /// would push the whole lab out of the terminal's scrollback.
     case floodsScreen
 
     init?(_ input: SessionInput, at terminal: SessionTerminal, in labSession: LabSession) {

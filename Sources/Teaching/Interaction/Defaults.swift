@@ -1,6 +1,6 @@
 /// Limits and intervals of an interactive session.
 enum Defaults {
-    /// If a command has run longer than this, a line that is typed meanwhile gets advice.
+    /// If the learner types a line after a command has run for this long, Kubarium explains why the line must wait.
     static let heldPrompt: Duration = .seconds(2)
     /// After this long without output, the prompt says what the command is waiting for.
     static let silentCommand: Duration = .seconds(3)
@@ -10,20 +10,20 @@ enum Defaults {
     static let idleTick: Duration = .milliseconds(100)
     /// The real time between two ticks while a command runs at the real pace.
     static let commandTick: Duration = .milliseconds(4)
-    /// How far one tick advances the cluster's clock at most, unless the pace is real.
+    /// The maximum time by which one tick advances the cluster's clock, unless the pace is real.
     static let instantStride: Duration = .seconds(30)
     /// The cluster's clock pauses after this much real time without input.
     static let restAfter: Duration = .seconds(30 * 60)
-    /// How far the page's Step button advances the clock in search of a write.
+    /// The maximum time by which the page's Step button advances the clock while it waits for a write.
     static let pageStep = Duration.seconds(10)
     /// How long a command may run while the page has paused the clock.
     static let pausedCommand = Duration.seconds(1)
-    /// How far the clock advances at once for a command in a terminal that is not in front.
+    /// How far the clock advances immediately after a command is typed into an inactive terminal.
     static let sideCommand = Duration.milliseconds(200)
     /// How many terminals a page may have open, including the terminals of its tools.
     static let pageTerminals = 6
-    /// `handle` stops running the cluster after this much output. Unit: bytes.
+    /// `handle` stops running the cluster after this many bytes of output.
     static let outputBytes = 16 << 10
-    /// The largest text that is paged; the rest is left out. Unit: bytes.
+    /// The maximum number of bytes that the pager shows. The rest of a text is left out.
     static let pagedBytes = 32 << 20
 }

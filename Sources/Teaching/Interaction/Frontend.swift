@@ -4,7 +4,7 @@ package import LabPrompt
 package import Session
 package import Userland
 
-/// The program around an `InteractiveSession`: a terminal with GNU readline, or the connection to a page.
+/// The program that drives an `InteractiveSession`: a terminal with GNU readline, or the connection to a page.
 ///
 /// The frontend passes events to the session, and shows what the session returns. The session calls
 /// the frontend only during work that cannot be divided, such as a replay, `skip` or a hunt.
@@ -31,7 +31,7 @@ extension InteractiveSession {
         case page(Value)
         /// The learner's own editor has ended.
         case edited(OwnEditorResult)
-        /// This copy of the process has been woken to complete an `undo` or a `reset`.
+        /// This copy of the process has been resumed to complete an `undo` or a `reset`.
         case resumed(Rewind, StateKeptAcrossUndo)
         /// The keyboard is gone, so the session ends.
         case closed
@@ -39,7 +39,7 @@ extension InteractiveSession {
         case tick
     }
 
-    /// Something for the frontend to show. A session in a seat returns only `page`.
+    /// Something for the frontend to show. A session that runs only in a web page (a seat) returns only `page`.
     package enum Output: Equatable {
         /// Output of programs, and the drawing of an editor.
         case bytes([UInt8])
@@ -51,7 +51,7 @@ extension InteractiveSession {
 
     /// The input that a terminal expects next.
     package enum Expectation {
-        /// A line behind `prompt`. The frontend does not show a secret line.
+        /// A line that is typed after `prompt`. The frontend does not show a secret line.
         case line(prompt: String, isSecret: Bool)
         /// Single keys, for an editor or the pager.
         case keys

@@ -1,16 +1,16 @@
 import UserFiles
 
-/// The lines typed at the prompt, kept between runs: arrow up and Ctrl-R find them.
+/// Stores the lines typed at the prompt, so that the up arrow and Ctrl-R find them in later runs.
 ///
-/// They are stored in `history` in the state folder, which only its owner can read. A line that begins with a blank is
-/// not stored, nor is input to a program, or a paste of several lines.
+/// The file is `history` in the state folder, which only its owner can read. It omits lines that
+/// begin with a space, input to programs, and pastes of several lines.
 package struct HistoryFile: Sendable {
     /// How many lines are kept. Source: a common value of bash's HISTFILESIZE.
     static let lineLimit = 2000
 
     private let folder: PrivateFolder
 
-    /// The file of a state folder.
+    /// Uses the history file in the state folder `folder`.
     package init(folder: String) { self.folder = PrivateFolder(folder) }
 
     /// The lines of earlier runs, oldest first. Shortens the file if it has grown too long.

@@ -32,7 +32,7 @@ extension InteractiveHost {
         self.question = OpenQuestion(prompt: question, finish: answer)
     }
 
-    /// Answers the open question. Ctrl-D means yes. The question stays open after any input that is no answer.
+    /// Answers the open question. Ctrl-D means yes. The question stays open if the input is not a valid answer.
     func answer(_ input: SessionInput, needsEcho: Bool) {
         guard let question, let labSession else { return }
         let line = if case .line(let line) = input { line } else { "" }

@@ -12,8 +12,8 @@ import Userland
 /// The screen of an `InteractiveSession`. It turns what a `LabSession` shows into `Output`, and keeps
 /// the open question, editor or pager.
 ///
-/// Create the host before its `LabSession`, which prints while it starts. The host counts as
-/// unattended until an `InteractiveSession` is created for it.
+/// Create the host before its `LabSession`, which prints while it starts. The host assumes that no
+/// person is present until an `InteractiveSession` is created for it.
 package final class InteractiveHost: SessionHost {
     /// Whether the page shows the terminals and is the only keyboard, as in `kubarium web` and in a class.
     let isSeat: Bool
@@ -28,16 +28,16 @@ package final class InteractiveHost: SessionHost {
     var fullScreen: FullScreen?
     /// The request for which the frontend must run the learner's own editor.
     var ownEditor: (request: EditRequest, finish: ([UInt8]?) -> Void)?
-    /// True only during `allowingEditors`. At other times, a program that asks for an editor finds no screen.
+    /// True only during `allowingEditors`. At other times, a program cannot open an editor.
     var mayOpenEditor = false
     /// The output that is collected for the pager. Nil unless the running command ends in `less`.
     var pagedOutput: [UInt8]?
     /// The output that has arrived while the pager covers the screen.
     var coveredOutput: [UInt8] = []
 
-    /// How often programs have printed in the terminal in front.
+    /// How many times programs have printed in the active terminal.
     private(set) var outputCount = 0
-    /// Whether the last output of a program in that terminal ended with a newline.
+    /// Whether the last output of a program in the active terminal ended with a newline.
     private(set) var hasEndedLine = true
     /// Whether the cursor is on a line from `showStatus`.
     private(set) var hasStatus = false
@@ -47,11 +47,11 @@ package final class InteractiveHost: SessionHost {
     private var page: PageFeed?
     private var outbox = Outbox()
     private var isCollecting = false
-    /// The name of the terminal in front.
+    /// The name of the active terminal.
     private var front = ""
     /// The names of the terminals that have a pane in the page.
     private var panes: [String] = []
-    /// The control of the cluster to which `front` and `panes` belong.
+    /// The `SessionControl` of the cluster to which `front` and `panes` belong.
     private weak var control: SessionControl?
     /// Kubarium's messages since the last prompt.
     private var unreadMessages = ""
@@ -72,7 +72,7 @@ package final class InteractiveHost: SessionHost {
     /// Whether a question, an editor or the pager has the keyboard.
     var hasModalOpen: Bool { expectation != nil }
 
-    /// Whether the cluster must stand still. It goes on behind the pager.
+    /// Whether the cluster must pause, as it does for a question or an editor, but not for the pager.
     var stopsCluster: Bool { hasModalOpen && fullScreen?.isPager != true }
 
     /// The input that the open question, editor or pager expects.
@@ -84,7 +84,7 @@ package final class InteractiveHost: SessionHost {
 
     // MARK: - Output
 
-    /// Runs `body`, and returns its output. At other times, output goes to the frontend at once.
+    /// Runs `body`, and returns its output. Outside this method, output goes to the frontend immediately.
     func collectOutput(of body: () -> Void) -> [InteractiveSession.Output] {
         isCollecting = true
         body()
@@ -103,7 +103,7 @@ package final class InteractiveHost: SessionHost {
         if !isCollecting { flush() }
     }
 
-    /// Writes to the screen of the terminal in front, even while the pager is open.
+    /// Writes to the active terminal's screen, even while the pager is open.
     func draw(_ codes: String) { outbox.add(.bytes(Array(codes.utf8)), at: front) }
 
     private func write(_ output: InteractiveSession.Output, at terminal: String) {
@@ -142,7 +142,7 @@ package final class InteractiveHost: SessionHost {
         }
     }
 
-    /// Shows a sentence of Kubarium's that is no part of the session's history.
+    /// Shows a message from Kubarium that is not part of the session's history.
     func say(_ sentence: String) {
         show(.own(OwnLines.wrapped(OwnLines.marked([sentence]), to: size.columns)), at: front)
     }
@@ -162,12 +162,12 @@ package final class InteractiveHost: SessionHost {
     /// Notes that the learner has a prompt, and so has seen the messages above it.
     func notePrompt() { unreadMessages = "" }
 
-    /// Sends Kubarium's messages to the pane of the terminal that is in front now, and clears the panes of ended terminals.
+    /// Directs Kubarium's messages to the pane of the active terminal, and clears the panes of ended terminals.
     func updatePanes() {
         guard isSeat, let session = labSession?.session else { return }
         let open = session.openTerminals.filter { !$0.hasEnded }.map(\.name)
         let isReplaced = control !== session.control
-        // After `undo` the keyboard stays where it was, if that terminal is still open.
+        // After `undo`, keep the same terminal active if it is still open.
         if isReplaced, open.contains(front) { session.control.front = front }
         control = session.control
         // A new terminal of the same name must start with an empty screen.

@@ -11,11 +11,11 @@ import Userland
 /// A line or Ctrl-D that waits until its terminal shows a prompt.
 struct WaitingInput {
     let input: SessionInput
-    /// Whether the session must show the prompt and the line, because the frontend has not.
+    /// Whether the session must show the prompt and the line, because the frontend has not shown them.
     var needsEcho = true
 }
 
-/// What happens to a typed line: it waits for the prompt, is shown and remembered, and goes to the `LabSession`.
+/// Handles typed lines. A line waits for a prompt, is echoed and added to the history, and goes to the `LabSession`.
 extension InteractiveSession {
     /// Takes what the learner has entered at the terminal `name`.
     func enter(_ input: SessionInput, at name: String, needsEcho: Bool) {
@@ -30,7 +30,8 @@ extension InteractiveSession {
             if input == .interrupt { waitingInputs[name] = nil }
             type(WaitingInput(input: input, needsEcho: needsEcho), at: session.terminal(name))
         case .line(let text) where text.contains("\n"):
-            // As in bash, several pasted lines are one input. But each of Kubarium's own words needs an input of its own.
+            // As in bash, treat several pasted lines as one input. But each Kubarium command, such
+            // as `hint`, must be a separate input.
             let lines = TextFile.lines(text).map(String.init)
             guard lines.contains(where: { PromptWord(beginning: $0) != nil }) else { fallthrough }
             waitingInputs[name, default: []] += lines.map { WaitingInput(input: .line($0)) }
@@ -46,7 +47,7 @@ extension InteractiveSession {
         command?.hasNewInput = true
     }
 
-    /// The terminals that can take their next waiting input now. The terminal in front comes last.
+    /// The terminals that can take their next waiting input now. The active terminal comes last.
     private var readyTerminals: [SessionTerminal] {
         (session.openTerminals.filter { $0 !== front } + [front]).filter {
             waitingInputs[$0.name]?.isEmpty == false && $0.isWaiting && !labSession.isDue(at: $0)
@@ -60,7 +61,7 @@ extension InteractiveSession {
         for name in waitingInputs.keys where session.existingTerminal(name)?.hasEnded != false {
             waitingInputs[name] = nil
         }
-        // An input can replace the cluster with all its terminals, or open a question.
+        // Check each terminal again, because an earlier input may have replaced the cluster or opened a question.
         for terminal in readyTerminals
         where !host.hasModalOpen && session.existingTerminal(terminal.name) === terminal {
             guard let next = waitingInputs[terminal.name]?.removeFirst() else { continue }
@@ -88,7 +89,7 @@ extension InteractiveSession {
         resetIfClusterReplaced()
     }
 
-    /// Types into a terminal that is not in front, and lets a short command finish at once.
+    /// Types into an inactive terminal, and lets a short command finish at once.
     func typeAtSide(_ input: SessionInput, at terminal: SessionTerminal) {
         // Ctrl-D in the first terminal would end the session.
         if input == .endOfFile, terminal.name.isEmpty, terminal.reader == .shellOnMaster { return }
@@ -100,7 +101,8 @@ extension InteractiveSession {
         resetIfClusterReplaced()
     }
 
-    /// Shows the input behind its prompt, without any password, and adds a command to the history.
+    /// Shows the input after its prompt, without revealing a password. If the input is a command,
+    /// adds it to the history.
     private func echo(_ next: WaitingInput, at terminal: SessionTerminal) {
         let prompt = terminal.prompt ?? ""
         var shown = next.needsEcho ? prompt : ""
@@ -108,7 +110,7 @@ extension InteractiveSession {
         case .line(let typed):
             let line = terminal.isEchoOn ? labSession.withSubstitutes(typed, at: terminal.name) : ""
             if next.needsEcho { shown += line + "\n" }
-            // A line that a program reads without a prompt is data, and a line that the page hides is a click.
+            // Keep two kinds of line out of the history: input to a program without a prompt, and the page's clicks.
             let isCommand = !prompt.isEmpty && (next.needsEcho || !host.isSeat)
             if isCommand, line.first?.isWhitespace == false { remember(line) }
         case .endOfFile: shown += "\n"
@@ -125,7 +127,7 @@ extension InteractiveSession {
         if host.isSeat { page?.reply(.history, ["lines": Value(texts: [line]), "isWhole": false]) }
     }
 
-    /// Returns true if `input` gets a `Caution` in place of running.
+    /// Returns true if `input` must not run yet because it triggers a `Caution`.
     private func holdsBack(_ input: SessionInput) -> Bool {
         let caution = Caution(input, at: front, in: labSession)
         lastCaution = caution == lastCaution ? nil : caution

@@ -11,7 +11,8 @@ import Simulation
 
 /// Serves the page's requests, and keeps the page up to date.
 extension InteractiveSession {
-    /// Handles a request that concerns the keyboard or the screen at once. Any other request waits in `waitingRequests`.
+    /// Immediately handles a request that concerns the keyboard or the screen. Other requests wait
+    /// in `waitingRequests`.
     func receive(_ request: PageRequest) {
         switch request {
         case .type(let input, let name) where host.isSeat:
@@ -49,7 +50,8 @@ extension InteractiveSession {
         return true
     }
 
-    /// Performs a request. Only the page of a seat may type, except while a demonstration has lent its cluster.
+    /// Performs a request. The page may type only if the session is a seat, or while a
+    /// demonstration has lent its cluster.
     func serve(_ request: PageRequest) {
         guard let page else { return }
         switch request {
@@ -57,7 +59,7 @@ extension InteractiveSession {
         case .type(let input, _) where settings.isLent:
             return enter(input, at: front.name, needsEcho: true)
         case .type(let input, let name) where host.isSeat:
-            // Only a line opens a terminal that does not exist.
+            // If the terminal does not exist, open it only for a typed line, and not for other input.
             guard input.isLine || session.existingTerminal(name)?.hasEnded == false,
                 Tool(rawValue: name) == nil, openTerminal(name) != nil
             else { return }
@@ -83,7 +85,7 @@ extension InteractiveSession {
     private func serveSeat(_ request: PageRequest) {
         switch request {
         case .run(let line):
-            // The lesson's card shows the reply to a hint or an answer, so the terminal leaves the line out.
+            // The lesson's card shows the reply to `hint` or `answer`, so do not echo these commands in the terminal.
             let isOnCard = [.hint, .answer].contains(PromptWord(beginning: line))
             unpaused { enter(.line(line), at: front.name, needsEcho: !isOnCard) }
         case .front(let name) where name != front.name && Tool(rawValue: name) == nil:

@@ -12,16 +12,16 @@ import Simulation
 import Transcript
 import Tutor
 
-/// A terminal that the page does not show, and into which one of the page's tools types its commands.
+/// A hidden terminal into which one of the page's tools types its commands.
 enum Tool: String { case editor, browser }
 
 /// The file editor, the web tab and the downloads of a learner's page.
 ///
-/// The editor and the web tab work by input to the session, so the recording has what they do.
+/// The editor and the web tab send ordinary input to the session, so their actions are recorded.
 extension InteractiveSession {
-    /// Has the lab judge the commands that have finished in the terminals that are not in front.
+    /// Judges the commands that have finished in inactive terminals.
     func finishSideCommands() {
-        // Judging can replace the cluster with all its terminals, or open a question.
+        // Check each terminal again, because judging may replace the cluster or open a question.
         for terminal in session.openTerminals
         where terminal !== front && session.existingTerminal(terminal.name) === terminal
             && !host.hasModalOpen && labSession.isDue(at: terminal)
@@ -54,7 +54,7 @@ extension InteractiveSession {
 
     /// Sends the browser the proofs to save, or tells the learner why there is none.
     ///
-    /// A proof has the learner's name. If that is needed and `learner` has none, the page is told to ask for it.
+    /// If the proofs need the learner's name and `learner` does not supply it, the page is told to ask for the name.
     func download(ofExam: Bool, learner: String?) {
         if labSession.needsLearnersName, learner?.trimmed.isEmpty != false {
             let last = labSession.store?.learner ?? ""

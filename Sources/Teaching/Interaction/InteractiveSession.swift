@@ -9,7 +9,7 @@ import Simulation
 import Tutor
 import Userland
 
-/// A lab session for a person: `handle` takes an event, and returns what to show.
+/// A lab session that a person uses interactively. `handle` takes an event, and returns the output to show.
 ///
 /// ```
 ///  terminal ─┐  key, line, click, tick   ┌────────────────────┐  type, finished   ┌────────────┐
@@ -26,7 +26,7 @@ import Userland
 ///    divided, such as a replay, `skip` or a hunt, takes longer and calls the `Frontend` meanwhile.
 /// 3. A terminal gets the next line only after its last command has been judged.
 package final class InteractiveSession {
-    /// The choices of the command that starts the session.
+    /// The options of the command that starts the session.
     package struct Settings {
         /// The lab to open at the start.
         package var lab: Lab?
@@ -37,7 +37,7 @@ package final class InteractiveSession {
         package var history: HistoryFile?
         /// Whether a page shows the lesson and the scene beside a terminal. A seat always has a page.
         package var hasPage = false
-        /// Whether the seat is that of `kubarium web`, which hands nothing in to a class.
+        /// Whether the session runs in `kubarium web`, which hands nothing in to a class.
         package var isAlone = false
         /// Whether a demonstration has lent its cluster to the presenter. `resume`, or Ctrl-D at a
         /// shell's prompt, then ends the session but not the shell.
@@ -51,7 +51,7 @@ package final class InteractiveSession {
     /// The state that `undo` keeps when the session continues in an earlier copy of the process.
     package struct StateKeptAcrossUndo: Codable {
         let history: [String]
-        /// The lines that were pasted behind the `undo`.
+        /// The lines that followed `undo` in the same paste.
         let pasted: [String]
     }
 
@@ -64,7 +64,7 @@ package final class InteractiveSession {
 
     /// The terminal that has the keyboard.
     var front: SessionTerminal
-    /// The command that is running in that terminal.
+    /// The command that is running in `front`.
     var command: RunningCommand?
     /// The inputs that wait for the next prompt, by the terminal's name.
     var waitingInputs: [String: [WaitingInput]] = [:]
@@ -73,7 +73,7 @@ package final class InteractiveSession {
     /// How many lines and keys from the page have been accepted, by the terminal's name. This number tells the page
     /// that a prompt is new, and which keys an editor has not taken.
     var acceptedInputs: [String: Int] = [:]
-    /// Why the last input has been held back, if it has.
+    /// Why the last input was held back; nil if it was not held back.
     var lastCaution: Caution?
     var exitCode: Int32?
     /// The lines that the arrow keys and Ctrl-R find, oldest first.
@@ -85,7 +85,7 @@ package final class InteractiveSession {
     var isPromptDue = true
     /// Whether the cluster has work left that need not wait for real time.
     var wantsImmediateTick = false
-    /// Whether the learner has been told that the clock rests.
+    /// Whether the learner has been told that the clock has paused for lack of input.
     var hasSaidRest = false
     private var hasStarted = false
     /// The `LabSession.generation` to which `front` belongs.
@@ -130,7 +130,7 @@ package final class InteractiveSession {
         }
     }
 
-    /// The input that the terminal in front expects.
+    /// The input that the active terminal expects.
     package var expectation: Expectation { exitCode.map { .ended($0) } ?? expectation(at: front) }
 
     /// The real time after which the frontend must send a tick, if no other event comes.
@@ -141,7 +141,7 @@ package final class InteractiveSession {
         return command == nil || pacer.isResting ? Defaults.idleTick : Defaults.commandTick
     }
 
-    /// Whether the expected line is the answer to a question of Kubarium's.
+    /// Whether Kubarium has asked a question, so that the next line is the answer.
     package var isAsking: Bool { host.question != nil }
 
     package var stateKeptAcrossUndo: StateKeptAcrossUndo {
@@ -151,7 +151,7 @@ package final class InteractiveSession {
         return StateKeptAcrossUndo(history: history, pasted: pasted)
     }
 
-    /// Returns the completions of the word at `cursor`, which counts bytes of `line`. Changes nothing.
+    /// Returns the completions of the word at `cursor`, which is a byte offset into `line`. Changes nothing.
     package func complete(_ line: String, cursor: Int, at name: String? = nil) -> Completion {
         guard !isAsking, let terminal = session.existingTerminal(name ?? front.name),
             let context = SessionCompletion(session, terminal: terminal, labs: settings.labs)
@@ -203,7 +203,7 @@ package final class InteractiveSession {
         resetForNewCluster()
     }
 
-    /// Does everything that is due. Each part can open a question, an editor or the pager.
+    /// Does all pending work. Each part of the work may open a question, an editor or the pager.
     private func work() {
         resetIfClusterReplaced()
         while !host.hasModalOpen, !waitingRequests.isEmpty {
@@ -235,7 +235,7 @@ package final class InteractiveSession {
         startClock()
     }
 
-    /// Has the lab judge each command that has finished, and moves the keyboard if that is due.
+    /// Judges each command that has finished, and switches the active terminal if necessary.
     private func finishCommands() {
         if host.isSeat { finishSideCommands() }
         guard !host.hasModalOpen, front.isWaiting || front.hasEnded else { return }
@@ -252,7 +252,7 @@ package final class InteractiveSession {
         if front.name != session.control.front { moveKeyboardToFront() }
     }
 
-    /// Gives the keyboard, with the rest of a paste, to the terminal that the cluster's session has in front.
+    /// Moves the keyboard and any remaining pasted lines to the terminal that the cluster's session has made active.
     private func moveKeyboardToFront() {
         host.updatePanes()
         let pasted = waitingInputs.removeValue(forKey: front.name) ?? []

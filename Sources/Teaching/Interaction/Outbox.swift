@@ -34,7 +34,7 @@ struct Outbox {
         return outputs
     }
 
-    /// Cuts `bytes` into messages of limited size, each of which has whole characters.
+    /// Splits `bytes` into messages of limited size, without splitting a character.
     private mutating func messages(_ bytes: [UInt8], at terminal: String)
         -> [InteractiveSession.Output]
     {
@@ -42,7 +42,7 @@ struct Outbox {
             let piece =
                 partialCharacters[terminal, default: []]
                 + bytes[start...].prefix(Defaults.outputBytes)
-            // In UTF-8, a character's first byte begins with as many ones as the character has bytes.
+            // In UTF-8, the number of leading 1 bits in a character's first byte is the character's length in bytes.
             let end =
                 piece.indices.suffix(3).first {
                     $0 + (~piece[$0]).leadingZeroBitCount > piece.count
@@ -55,7 +55,7 @@ struct Outbox {
 }
 
 extension InteractiveSession.Output {
-    /// What a terminal shows of this output.
+    /// The bytes that a terminal shows for this output.
     package var bytes: [UInt8] {
         switch self {
         case .bytes(let bytes): bytes

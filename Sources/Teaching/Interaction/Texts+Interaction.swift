@@ -53,7 +53,7 @@ extension Texts {
 
     var enterSkipsWait: String { Phrase("Enter: skip the wait", "回车：跳过等待")[language] }
 
-    /// At most 54 columns, so that it fits one row beside `enterSkipsWait`.
+    /// Describes `wait` in at most 54 columns, so that the text fits on one row with `enterSkipsWait`.
     func sentence(_ wait: Wait) -> String {
         switch wait {
         case .gracePeriod(let seconds):

@@ -16,7 +16,7 @@ package struct HandInLabel: Sendable {
     package private(set) var seed: UInt64?
     /// The lab's default seed at the time when the proof was made, as the proof records it.
     private var sealedLabSeed: UInt64?
-    /// For a hand-in that has only a checksum of its seed: whether a seed fits that checksum.
+    /// Tests whether a seed matches the hand-in. Set only if the hand-in has a checksum in place of its seed.
     package var fitsSeed: (@Sendable (UInt64) -> Bool)?
 
     /// Makes the empty label of a file that cannot be read.
@@ -37,8 +37,8 @@ package struct HandInLabel: Sendable {
 
     package func isMade(with seed: UInt64) -> Bool { self.seed == seed || fitsSeed?(seed) == true }
 
-    /// Whether the hand-in was made with the lab's default seed. The default seed at the time of
-    /// the proof counts too.
+    /// Whether the hand-in was made with the lab's default seed, either the current one or the one
+    /// that the proof records.
     package func hasOwnSeed(of lab: Lab) -> Bool {
         isMade(with: lab.seed) || seed != nil && seed == sealedLabSeed
     }

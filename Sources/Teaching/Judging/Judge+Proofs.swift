@@ -4,7 +4,7 @@ import Labs
 import Session
 package import Tutor
 
-/// Judges proofs: those of this release and lab version, and those of another release or version.
+/// Judges proofs, whether they come from the current release and lab version or from another one.
 extension Judge {
     // MARK: - This release and this version of the lab
 
@@ -15,9 +15,8 @@ extension Judge {
         let (core, screen) = try replay(work.recording, in: fresh)
         guard let departure = departure(of: work.text, isSealed: work.seal != nil, from: core)
         else {
-            // Let the cluster finish if the text has no output digests. Such a text is the saved
-            // session of an unfinished attempt, which the learner may have handed in during a
-            // rollout.
+            // Let the cluster settle if the text has no output digests. Such a text is the saved session of
+            // an unfinished attempt, which the learner may have handed in during a rollout.
             if !RecordingText.hasDigests(work.text) { core.settleAwaitedSteps() }
             var verdict = scoreExactReplay(core, at: work.lastLine)
             verdict.screen = screen
@@ -101,8 +100,8 @@ extension Judge {
         return verdict
     }
 
-    /// Judges work whose time is over, as in an exam. The learner may not have typed a last `check`,
-    /// so this method adds one to the session `core`, which has replayed the work.
+    /// Judges work after its deadline, as in an exam. The learner might not have typed a final
+    /// `check`, so this method adds one to the session `core`, which has replayed the work.
     ///
     /// - Returns: The proof that ends with this `check`, and the score of `core`. The proof is not
     ///   replayed, and the verdict lacks what `verdict(of:)` reads from a text, such as the release and copy marks.

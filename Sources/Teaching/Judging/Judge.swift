@@ -29,7 +29,7 @@ package struct Judge {
 
     package var lab: Lab
     package let workbench: LabWorkbench
-    /// Replays a proof whose verdict is to get a `screen`; nil if no screen is wanted.
+    /// The function that replays a proof to capture the verdict's `screen`; nil if no screen is wanted.
     package var screenReplay: ScreenReplay?
     package var texts: Texts { workbench.texts }
 
@@ -85,8 +85,8 @@ package struct Judge {
 
     /// Judges a console text, in which no-break spaces count as spaces.
     ///
-    /// A learner may also have pasted such a space into a command, which then failed. So unless the
-    /// text passes, it is judged as it is, too, and the better verdict counts.
+    /// A learner may also have pasted such a space into a command, which then failed. So if the
+    /// text does not pass, the unmodified text is judged too, and the better verdict is returned.
     private func retypeAndJudge(_ text: String, in fresh: LabWorkbench.FreshSession?)
         throws(ClusterError) -> Verdict
     {
@@ -129,8 +129,8 @@ package struct Judge {
             losses[step.name] = Loss(reason: difference.summary(texts), line: difference.line)
         }
         var verdict = scoreReplay(session, losses: losses, at: line)
-        // Report no quiz results, because the replay may have asked the questions in another
-        // language than the learner saw.
+        // Report no quiz results, because the replay may have asked the questions in a language
+        // other than the learner's.
         verdict.understanding = nil
         verdict.report(differences, texts)
         return verdict

@@ -25,7 +25,7 @@ final class ReceiptCheck {
     private var lastWorkedStep: Int?
     private var texts: Texts { core.workbench.texts }
 
-    /// How much longer than in the proof a command may run.
+    /// How much longer a command may run in the replay than it ran in the proof.
     private static let longestDelay = Duration.seconds(30)
 
     init(_ seal: Seal, of lab: Lab, entries: [InputLogEntry], on core: TutorCore) {
@@ -61,9 +61,9 @@ final class ReceiptCheck {
             awaitsCheck ? receipt.instant < entry.instant : receipt.instant <= entry.instant
         }
         let duePlaces = due.compactMap(\.1)
-        // Skip all steps up to the last step that the learner had finished by now and that has no
-        // `after:` line. A step with `after:` can be finished out of order, so its receipt does not
-        // imply that the earlier steps were done.
+        // Among the steps that the learner had finished by now, find the last one without an
+        // `after:` line, and skip all steps up to it. A step with `after:` can be finished out of
+        // order, so its receipt does not imply that the earlier steps were done.
         let last = duePlaces.filter { lab.steps[$0].prerequisites == nil }.max() ?? -1
         while core.progress.stepIndex <= last || duePlaces.contains(core.progress.stepIndex),
             let passed = core.progress.passStep(texts, in: SessionConsole(core.session))

@@ -15,7 +15,7 @@ package struct RecordedWork {
     let release: Int
     /// The lab that the proof names, if it differs from `lab`.
     package let otherLab: String?
-    /// Details of the work that would show that another hand-in is a copy of it. See `CopyFinder`.
+    /// The details by which `CopyFinder` detects that another hand-in is a copy of this work.
     let marks: [CopyMark]
 
     /// - Throws: If `proof` cannot be parsed.

@@ -78,7 +78,7 @@ extension Texts {
 
     package func stepName(_ number: Int, _ title: String) -> String {
         let name = Phrase("step \(number)", "第 \(number) 步")[language]
-        // A title that ends with an ellipsis is only the beginning of the task.
+        // Omit a title that ends with an ellipsis, because it is only the truncated text of the task.
         return title.isEmpty || title.hasSuffix("…")
             ? name : Phrase("\(name) \"\(title)\"", "\(name)“\(title)”")[language]
     }

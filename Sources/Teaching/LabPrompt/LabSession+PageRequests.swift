@@ -45,8 +45,8 @@ extension LabSession {
         events.actions.forEach(perform)
     }
 
-    /// Counts it as a hint that the learner has opened the web page's diagrams, if the open step
-    /// has a fault to find. Returns the message for the learner, or nil if no new hint was counted.
+    /// Call this when the learner opens the web page's diagrams. If the open step has a fault to find, a hint
+    /// is counted. Returns the message for the learner, or nil if no new hint was counted.
     package func takeInsight() -> String? {
         guard let key = progress.active.use(.draw) else { return nil }
         // Opening a diagram adds no entry to the recording. List the hint in the recording's
@@ -72,8 +72,8 @@ extension LabSession {
         package let notes: [String]
     }
 
-    /// Whether the page must ask for the name that goes into a proof. It asks each time, because
-    /// several learners may use one browser, unless `--learner` has given the name.
+    /// Whether the page must ask for the name that goes into a proof. Unless `--learner` has given
+    /// the name, the page asks each time, because several learners may use one browser.
     package var needsLearnersName: Bool { store != nil && environment.learner == nil }
 
     /// Returns the proof of the best attempt at the open lab. If `ofExam` is true, returns a proof

@@ -29,9 +29,8 @@ extension LabSession {
         let period: ClosedRange<SimulatedInstant>
     }
 
-    /// Whether the caller should call ``judgeState()`` now. True if the cluster meets the remaining
-    /// goals of a step. If the goals cannot be checked without side effects, true at growing
-    /// intervals.
+    /// Whether the caller should call ``judgeState()`` now. True if the cluster meets the remaining goals of a step. If
+    /// the goals cannot be checked without side effects, the value becomes true at growing intervals.
     package var isStateCheckDue: Bool {
         guard mayPeek else { return false }
         let assumed = commandStates.map { _ in ConditionOutcome.holds }
@@ -47,8 +46,8 @@ extension LabSession {
         save()
     }
 
-    /// Updates the checkmarks of the goals on the cluster's state between two commands. No step is
-    /// finished, even if all goals are met.
+    /// Between two commands, updates the checkmarks of the goals that depend on the cluster's
+    /// state. No step is finished, even if all goals are met.
     package func reviewGoals() {
         guard mayPeek, let outcomes = outcomesInCopy() else { return }
         progress.active.review(texts, in: console(with: outcomes))

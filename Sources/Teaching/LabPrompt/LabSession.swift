@@ -400,7 +400,7 @@ package final class LabSession {
     /// The file to which the session's proof is written after each command, as with `--proof FILE`.
     package var file: SessionFile? { saver.memory.file }
 
-    /// False if `file` could not be written the last time.
+    /// False if the last write to `file` failed.
     package var isFileSaved: Bool { saver.memory.fileProblem == nil }
 
     // MARK: - Output

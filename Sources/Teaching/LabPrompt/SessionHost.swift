@@ -32,8 +32,8 @@ package protocol SessionHost: AnyObject {
     func ask(_ question: String, then answer: @escaping (Bool?) -> Void)
     /// Whether Ctrl-C was pressed since the last call.
     func takeInterrupt() -> Bool
-    /// Opens the learner's editor, and calls `finish` now or later with the file as it was saved, or
-    /// with nil if there is no editor. The cluster stands still until then.
+    /// Opens the learner's editor, and calls `finish` now or later with the file as it was saved,
+    /// or with nil if there is no editor. The cluster is paused until then.
     func edit(_ request: EditRequest, then finish: @escaping ([UInt8]?) -> Void)
 
     /// Receives the events that each input causes. Not called during a replay.
@@ -74,7 +74,7 @@ package final class UnattendedHost: SessionHost {
 
     private let onShown: (LabSession.Shown) -> Void
 
-    /// `onShown` stands in for the screen.
+    /// Creates a host that passes all output to `onShown` instead of to a screen.
     package init(onShown: @escaping (LabSession.Shown) -> Void = { _ in }) {
         self.onShown = onShown
     }

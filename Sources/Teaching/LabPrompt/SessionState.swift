@@ -78,7 +78,7 @@ package final class SessionState {
         var earlierFiles: [String] = []
     }
 
-    /// - Parameter goesOn: Whether the recording of `core` has entries that are still to be replayed.
+    /// - Parameter goesOn: Whether the recording of `core` has entries that have not been replayed yet.
     init(_ core: TutorCore, storage: ClusterStorage = .memory, generation: Int, goesOn: Bool) {
         self.core = core
         self.storage = storage

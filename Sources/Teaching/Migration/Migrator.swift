@@ -2,7 +2,7 @@ package import Labs
 package import Session
 package import UserFiles
 
-/// Turns what an earlier release has stored into today's values, when a command reads it.
+/// Converts data that an earlier release has stored to the current format when a command reads that data.
 package struct Migrator: StoredFormats {
     package init() {}
 

@@ -20,9 +20,9 @@ package struct AttemptReplay {
     private var commands: [ReplayedCommand] = []
     private var lastStep = 0
 
-    /// The most lines of one command's output that are shown.
+    /// The maximum number of lines that are shown from one command's output.
     private static let mostLines = 60
-    /// The most commands that are shown.
+    /// The maximum number of commands that are shown.
     private static let mostCommands = 200
 
     package init(_ recording: SessionRecording, of lab: Lab, _ workbench: LabWorkbench)

@@ -1,17 +1,18 @@
 /// Limits and delays of the page.
 package enum Defaults {
-    /// How often the map is redrawn while nothing is written in the cluster.
+    /// The interval at which the cluster's diagram is redrawn while no object is written.
     static let restingMap = Duration.seconds(5)
     /// How long a new scene is delayed, so that the prompt appears first.
     static let sceneDelay = Duration.milliseconds(60)
-    /// How long a new scene is delayed after a change that no command made. Its animation takes longer than this.
+    /// How long a new scene is delayed after a change that no command caused. The scene's animation
+    /// lasts longer than this.
     static let filmDelay = Duration.milliseconds(900)
-    /// The longest line or paste that a page may send. Unit: bytes.
+    /// The maximum number of bytes in a line or paste that a page may send.
     package static let pasteBytes = 250_000
-    /// How many files the page's editor offers; it opens others by their names.
+    /// The maximum number of files that the page's editor lists. Other files can be opened by name.
     static let pageFiles = 300
-    /// The largest file of the page's editor, and the largest answer in its web tab. Unit: bytes.
+    /// The maximum number of bytes in a file in the page's editor, and in a response in the page's web tab.
     package static let pageTextBytes = 30_000
-    /// How much of a burst of output the page receives. Unit: bytes.
+    /// How many bytes the page receives from a burst of output.
     static let pagePrintedBytes = 16 << 10
 }

@@ -12,7 +12,7 @@ package struct Lesson {
     private let step: Int
     private let standing: StepStanding
     private let isInReview: Bool
-    /// Nil outside a race.
+    /// The board of the running race; nil outside a race.
     private let board: Board?
     /// The lab's optional steps and the progress in them. Nil until the learner opens the optional
     /// steps.

@@ -14,17 +14,18 @@ package import Labs
 package import Session
 import Simulation
 
-/// Keeps a page up to date with a session, and answers the requests that only read.
+/// Keeps a page up to date with a session, and answers read-only requests.
 ///
-/// A message is `{type, value}` and is sent when the value changes; `page/messages.d.ts` has them all.
-/// `scene` and `printed` also have `at`, the cluster's time in milliseconds, so that the page can show any
-/// past moment. `forget` takes back all after its `at`.
+/// A message `{type, value}` is sent when its value changes. `page/messages.d.ts` lists all types.
+/// `scene` and `printed` also have `at`, the cluster's time in milliseconds, so that the page can
+/// show any past moment. `forget` tells the page to discard everything after the message's `at`.
 package final class PageFeed {
     /// Whether the session belongs to a learner of a class, who must not reach the real machine.
     package let isSeat: Bool
-    /// Whether the seat is that of `kubarium web`.
+    /// Whether the session runs in `kubarium web`.
     private let isAlone: Bool
-    /// The scene of the lab's step while a presenter types outside the script. The session has no open lab then.
+    /// The scene of the lab's current step while a presenter types outside the script. During that
+    /// time, no lab is open.
     package var sceneOfDetour: SceneName?
     /// A cache of the titles of an exam's tasks, by task name.
     private var reports: [String: String] = [:]
@@ -37,12 +38,12 @@ package final class PageFeed {
     /// The scene that the page has chosen in place of the lab's.
     private var chosen: SceneName?
     private var last: (wall: ContinuousClock.Instant, historyID: Int)
-    /// When the scene was last made, and the id of the last write or command before that.
+    /// When the scene was last built, and the id of the latest write or command at that time.
     private var drawn: (wall: ContinuousClock.Instant, change: Int?)
     private var sceneDue: ContinuousClock.Instant?
     /// Whether the lesson has changed since it was sent.
     private var hasNews = false
-    /// The commands that failed in the open step.
+    /// `count` is how many commands have failed in `step`. `commands` is how many commands have been examined in total.
     private var failures = (step: 0, count: 0, commands: 0)
 
     /// Creates a feed that passes each message to `post`. `clock` returns the real time.
@@ -58,8 +59,8 @@ package final class PageFeed {
         drawn = (clock(), nil)
     }
 
-    /// Publishes the state after a command of a solution. The time line needs the scene after each command,
-    /// also where one `skip` types several.
+    /// Publishes the state after a command of a solution. The timeline needs the scene after each
+    /// command, even if one `skip` types several commands.
     package func publishPlayedCommand(in labSession: LabSession) {
         follow(labSession)
         publishPrinted(labSession)
@@ -96,7 +97,7 @@ package final class PageFeed {
         }
     }
 
-    /// Answers a request that only reads.
+    /// Answers a read-only request.
     package func answer(_ look: PageRequest.Look, _ labSession: LabSession) {
         let texts = labSession.texts
         switch look {
@@ -133,7 +134,7 @@ package final class PageFeed {
         }
     }
 
-    /// Sends a message that is not kept for a browser that connects later.
+    /// Sends a one-time message, which a browser that connects later does not receive.
     package func reply(_ type: ToPage, _ value: Value) {
         post(type.message(value, ["isReply": true]))
     }
@@ -151,10 +152,11 @@ package final class PageFeed {
     /// Makes the next `publish` send everything, as after a return to a snapshot.
     package func startOver() { session = nil }
 
-    /// Sends what has changed. The lesson goes at once if `isUrgent`, else at most four times a second.
+    /// Sends what has changed. The lesson is sent at once if `isUrgent` is true, and otherwise at
+    /// most four times a second.
     ///
-    /// `speed` is nil where the page cannot control the clock. The scene takes longer to make, so it follows in a
-    /// later call, unless `isUrgent` is set and `isBeforePrompt` is not.
+    /// `speed` is nil if the page cannot control the clock. The scene takes longer to build, so a
+    /// later call sends it, unless `isUrgent` is true and `isBeforePrompt` is false.
     package func publish(
         _ labSession: LabSession, speed: Double?, isUrgent: Bool = false,
         isBeforePrompt: Bool = false
@@ -231,8 +233,8 @@ package final class PageFeed {
         return true
     }
 
-    /// The map of the cluster changes only with a write or a command, or when a component ends by
-    /// itself, which may show a little later. A zoom may change at any time.
+    /// Whether the scene may be out of date. The cluster's diagram changes only after a write or a command, or when a
+    /// component ends by itself, which may be shown with a delay. A zoomed scene may change at any time.
     private func mayHaveChanged(_ session: LearnerSession) -> Bool {
         ![.cluster, .overview].contains(SceneName.Kind(rawValue: sent[.scene]?.text("zoom") ?? ""))
             || session.control.traffic.generators.contains(where: \.isRunning)
@@ -276,8 +278,8 @@ package final class PageFeed {
             goals: progress.wantedObjects, in: labSession.session, texts.language)
     }
 
-    /// Returns the scene `named`, or `standIn` if that scene has nothing to show yet. Without a
-    /// `standIn`, the board takes that part during a race, and the map otherwise.
+    /// Returns the scene `named`, or `standIn` if that scene has nothing to show yet. `standIn`
+    /// defaults to the board during a race, and otherwise to the cluster's diagram.
     private static func scene(
         _ named: SceneName?, or standIn: SceneName?, goals: [ObjectName],
         in session: LearnerSession, _ language: Language
@@ -327,7 +329,7 @@ package final class PageFeed {
             ])
     }
 
-    /// How the session hands in to the class; nil unless `isSeat`.
+    /// The connection through which the session hands in work to the class; nil unless `isSeat` is true.
     package var seat: ClassSeat? {
         guard isSeat else { return nil }
         if isAlone { return ClassSeat(deliver: nil) }

@@ -2,11 +2,11 @@ package import API
 
 /// The type of a message `{type, value}` between a session, its server and the page.
 ///
-/// `page/messages.d.ts` has the shapes of the values; a test compares its names with these.
+/// `page/messages.d.ts` defines the values. A test checks that the file and this code use the same type names.
 package protocol PageMessage: RawRepresentable<String>, CaseIterable {}
 
 extension PageMessage {
-    /// The type of `message`; nil if it is none of these.
+    /// Reads the type of `message`. Returns nil if this enumeration has no such case.
     package init?(of message: Value) { self.init(rawValue: message.text("type")) }
 
     /// A message of this type, with further `members`.
@@ -24,7 +24,7 @@ extension Value {
     }
 }
 
-/// What a page gets: `Incoming`.
+/// The messages that a page receives. `page/messages.d.ts` calls them `Incoming`.
 package enum ToPage: String, PageMessage {
     case announcement, clock, exam, file, files, forget, given, gradebook, grades, grid, hand, held
     case inspection, labs, learners, lesson, notice, pictures, points, pong, printed, progress
@@ -38,7 +38,7 @@ package enum ToPage: String, PageMessage {
     case lastExam = "last-exam"
 }
 
-/// What a page sends: `Outgoing`.
+/// The messages that a page sends. `page/messages.d.ts` calls them `Outgoing`.
 package enum FromPage: String, PageMessage {
     case announce, check, demo, end, exam, free, grade, gradebook, grid, hand, inspect, interrupt
     case keys, lab, leave, line, moment, part, ping, read, remove, replay, rewind, show, size

@@ -6,7 +6,7 @@ import Encoding
 package import Session
 package import Simulation
 
-/// What a page asks of its session.
+/// A request that a page sends to its session.
 package enum PageRequest {
     /// Requests that change nothing in the session.
     package enum Look {
@@ -20,13 +20,13 @@ package enum PageRequest {
     case speed(Double), step, submit
     /// Ends the pause at a question or at a step's result.
     case goOn
-    /// A button's command for the prompt in front. The line that is being typed there comes back afterwards.
+    /// Runs a button's command at the active prompt. Any partly typed line is restored afterwards.
     case run(String)
-    /// Asks for the proof of the open lab, or for those of the last exam.
+    /// Requests the proof of the open lab, or the proofs of the last exam.
     case download(ofExam: Bool, learner: String?)
     case ownCluster
     case rewind(SimulatedInstant), lab(String, isForAll: Bool)
-    /// Gives a terminal the keyboard, and opens it if it is new.
+    /// Makes a terminal the active one. A terminal that does not exist yet is opened.
     case front(String)
     /// An entered line, Ctrl-C, Ctrl-D or Ctrl-Z.
     case type(SessionInput, terminal: String)
@@ -34,19 +34,19 @@ package enum PageRequest {
     case keys(String)
     /// The learner has pressed Enter while a command runs. The page keeps the line until the next prompt.
     case typedAhead(isEmptyLine: Bool)
-    /// Tab. `before` and `after` are the parts of the line on both sides of the cursor.
+    /// Requests completions for Tab. `before` and `after` are the parts of the line before and after the cursor.
     case complete(before: String, after: String, terminal: String)
     /// Asks for the lines that were entered earlier.
     case history
     case resize(ScreenSize)
     /// Saves a file. `replaces` is true if the editor had loaded the existing file.
     case write(name: String, text: String, replaces: Bool)
-    /// Has the API server validate a file.
+    /// Asks the API server to validate a file.
     case check(String)
     case visit(site: String, path: String)
     /// A presenter leaves the script after this number of items. Nil returns to the script.
     case detour(Int?)
-    /// Only a class's server sends this: it is not among `types`.
+    /// An order for an exam. Only a class's server sends this request, so `types` does not include it.
     case exam(ExamRunner.Order)
 
     /// The types of messages that a server passes on to a session.
@@ -56,7 +56,7 @@ package enum PageRequest {
         .complete, .history, .suspend, .size,
     ]
 
-    /// Reads a message from the page. Fails if the message is no request.
+    /// Parses a message from the page. Returns nil if the message is not a request.
     package init?(_ message: Value) {
         let value = message["value"]
         let text = message.text("value")

@@ -1,11 +1,11 @@
 package import API
 package import Phrases
 
-/// What a page knows before any message: the module `settings.js`.
+/// The content of the module `settings.js`, which a page loads before it receives any message.
 package struct PageSettings {
     private let values: [(name: String, value: Value)]
 
-    /// `isAlone` is for `kubarium web`. With a `deck` the page presents that, and connects to nothing.
+    /// `isAlone` is true for `kubarium web`. If `deck` is given, the page presents that deck and connects to no server.
     package init(
         language: Language, needsCode: Bool = false, isAlone: Bool = false,
         deck: Value? = nil

@@ -8,7 +8,7 @@ package struct Site {
     private let address: String
     private var host = ""
 
-    /// The most sites that the page lists.
+    /// The maximum number of sites that the page lists.
     private static let most = 40
 
     package static func all(in reader: ClusterReader) -> [Site] {
@@ -41,7 +41,7 @@ package struct Site {
         return Array((routes + ports).prefix(most))
     }
 
-    /// Returns the command that fetches `path` from the master.
+    /// Returns the command, to be run on the master, that fetches `path` from this site.
     package func command(path: String) -> String {
         let url = "http://" + address + (path.hasPrefix("/") ? "" : "/") + path
         return "curl -sSi -m 5 " + (host.isEmpty ? "" : "-H \(("Host: " + host).asShellWord) ")

@@ -9,7 +9,8 @@ import Simulation
 package import Tutor
 import UserFiles
 
-/// Gives the `Judge` each task of an exam in the state in which the learner left it, and saves the results.
+/// Grades each task of an exam with the `Judge`, in the state in which the learner left the task,
+/// and saves the results.
 ///
 /// ```
 /// each attempt that no other continues ──▶ replay ──▶ Judge.checkAndScore ──▶ one more proof, unless one is better
@@ -21,8 +22,7 @@ import UserFiles
 /// replays only the attempts that have changed since.
 ///
 /// **Invariants**
-/// 1. Only saved attempts are graded. `LabSession` stops saving when the exam ends, so nothing that
-///    is typed later counts.
+/// 1. Only saved attempts are graded. `LabSession` stops saving when the exam ends, so later input earns no points.
 /// 2. Grading changes no saved session, so a learner who gets more time continues as if the task
 ///    had never been graded.
 /// 3. Only one process at a time grades a learner's tasks. If that process is killed, the next
@@ -30,8 +30,7 @@ import UserFiles
 package struct ExamCloser {
     /// The error messages from grading. The next grading run retries the affected tasks.
     package struct Problems {
-        /// One message for each task that could not be graded, and whose latest work may therefore
-        /// be missing from the proofs.
+        /// One message for each task that could not be graded. The proofs may lack the latest work on such a task.
         package fileprivate(set) var unjudged: [String] = []
         /// Why the results could not be written to the state folder. The proofs are kept anyway.
         fileprivate var unsaved: String?
@@ -156,8 +155,7 @@ package struct ExamCloser {
         let points = judgement.points
         let book = judgement.book
         let proof = judgement.proof
-        // A proof without points shows the teacher that the learner has tried the task, and why the
-        // learner has failed.
+        // Save even a proof without points. It shows the teacher that the learner tried the task, and why that failed.
         let best = Self.points(of: attempts)
         guard points > best || best == 0,
             !attempts.proofs.contains(where: { attempts.text(of: $0) == proof })
@@ -195,8 +193,8 @@ package struct ExamCloser {
             ?? attempts.latest
     }
 
-    /// Replays the attempt that counts for the task `lab`, and returns what is wrong in the
-    /// resulting cluster. Returns nil if no attempt is saved or the replay fails.
+    /// Replays the best attempt at the task `lab`, and returns what is wrong in the resulting
+    /// cluster. Returns nil if no attempt is saved or the replay fails.
     package func findings(in lab: Lab) -> TaskFindings? {
         guard let number = countedAttempt(at: lab),
             let replay = try? restore(store.attempts(at: lab).session(number), lab, workbench)

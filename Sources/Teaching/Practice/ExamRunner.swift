@@ -10,7 +10,7 @@ import Tutor
 /// **Invariants**
 /// 1. An exam's clock is real time, and keeps running while Kubarium is closed. Once the report has
 ///    been shown, the exam cannot be resumed.
-/// 2. Work at a task is saved only while its exam runs. So the progress shows which tasks were solved in time.
+/// 2. Work on a task is saved only while its exam runs, so the progress shows which tasks were solved in time.
 /// 3. A learner sits each exam once.
 /// 4. `ExamCloser` has judged the opened tasks before a report is made, or proofs are listed.
 package struct ExamRunner {
@@ -104,7 +104,7 @@ package struct ExamRunner {
 
     package typealias Sitting = PracticeRecord.Sitting
 
-    /// The most characters that a row of a table may have. Longer rows are truncated.
+    /// The maximum number of characters in a row of a table. Longer rows are truncated.
     package var width = 100
     /// Whether a web page displays the report. If so, the terminal shows only the total score.
     package var isBesideReport = false

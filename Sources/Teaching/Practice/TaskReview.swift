@@ -13,7 +13,7 @@ package struct TaskReview {
     /// learner did not work on the task.
     package let findings: TaskFindings?
 
-    /// The most commands of the learner that a review lists in a terminal.
+    /// The maximum number of the learner's commands that a review lists in a terminal.
     private static let mostCommands = 25
 
     package init(task: ExamReport.Task, lab: Lab, commands: [String], findings: TaskFindings?) {

@@ -44,8 +44,8 @@ extension Attempts {
         return readOnly
     }
 
-    /// The attempts whose input is not the beginning of a more recent attempt, most recent first.
-    /// If two attempts have the same input, only the more recent attempt is listed.
+    /// The attempts that no more recent attempt continues, most recent first. If two attempts have
+    /// the same input, only the more recent attempt is listed.
     ///
     /// An unreadable attempt is listed too, so that the caller reports the error.
     package var uncontinued: [Int] {

@@ -42,7 +42,7 @@ extension Attempts {
     package func setOwner(of attempt: Int, to learner: String) {
         let former = recordedOwner(of: attempt)
         for number in lineage(of: attempt) where [nil, former].contains(recordedOwner(of: number)) {
-            // If the write fails, `submit` names the earlier owner again.
+            // If the write fails, `submit` keeps reporting the previous owner.
             try? folder.write(Array(learner.utf8), to: "\(number).learner")
         }
     }

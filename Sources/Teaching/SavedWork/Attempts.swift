@@ -20,7 +20,7 @@ import UserFiles
 /// `Mirror.Memory`, and the recording. The store's `formats` may supply further files, which are
 /// never written.
 ///
-/// A proof that cannot be written to this folder goes to the store's spare folder, and counts like the others.
+/// A proof that cannot be written to this folder goes to the store's spare folder, and is treated like any other proof.
 ///
 /// **Invariants**
 /// 1. A proof is never replaced or removed, so the learner's best result cannot be lost.
@@ -96,7 +96,7 @@ package struct Attempts: Sendable {
     private let name: String
     let store: ProgressStore
     let folder: PrivateFolder
-    /// Read-only files that count as if they were in `folder`, by name.
+    /// Read-only files that are treated as if they were in `folder`, by name.
     private let furtherFiles: [String: StoredFormats.Reader]
     /// The numbers of the attempts to ignore, because they belong to other learners. See
     /// `leavingOut(_:)`.

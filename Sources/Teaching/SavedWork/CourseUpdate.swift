@@ -6,8 +6,8 @@ package struct CourseUpdate {
     /// The errors in the new version of the course. The list is empty unless the new version has
     /// broken a lab or has more problems than the old version.
     package let faults: [String]
-    /// The labs and steps that the new version removes, and for which the learner would lose
-    /// points. A step is written as `LAB, step NAME`.
+    /// The labs and steps that the new version removes and for which the learner would lose points.
+    /// A step is written as `LAB, step NAME`.
     package let vanishing: [String]
 
     package init(from old: Course, to new: Course, in library: LabLibrary, book: ProgressBook) {

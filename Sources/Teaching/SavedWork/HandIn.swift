@@ -25,7 +25,7 @@ package struct HandIn: Sendable {
         self.steps = steps
     }
 
-    /// The most characters that a learner's name may have in a proof.
+    /// The maximum number of characters in a learner's name in a proof.
     package static let maxNameLength = 100
 
     /// A function that grades the text of a proof. The `lab` argument must have the same seed as
@@ -155,7 +155,7 @@ extension Attempts {
         /// text claims.
         let claimed: Int?
         let steps: Int?
-        /// The most points that a judge can give the text.
+        /// The maximum points that a judge can give the text.
         let mostPoints: Int
         /// The sort key. Candidates with more points are graded first. Ties go to more steps, then
         /// to a session over a proof, and then to the newer candidate. In an exam the proof wins,

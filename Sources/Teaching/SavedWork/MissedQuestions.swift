@@ -14,7 +14,7 @@ package struct MissedQuestions {
         self.texts = texts
     }
 
-    /// The line of `progress` that offers the review; empty if there is nothing to review.
+    /// The line of `progress` that offers a review of the questions; empty if there is nothing to review.
     package var offer: [String] {
         if missed.isEmpty { return [] }
         return [
@@ -24,8 +24,7 @@ package struct MissedQuestions {
         ]
     }
 
-    /// The output of `progress --missed`: all questions, and only then their answers, so that the
-    /// learner can think first.
+    /// The output of `progress --missed`. The answers follow after all questions, so that the learner can think first.
     package var review: [String] {
         if missed.isEmpty {
             return [
@@ -40,7 +39,7 @@ package struct MissedQuestions {
                 + zip(LabQuestion.letters, item.question.options).map { "  \($0)) \($1)" }
         }
         let answers = missed.enumerated().map { index, item in
-            // An answer that the lab reads from the cluster is no longer known.
+            // Show only a fixed answer, because an answer that the lab read from the cluster is no longer known.
             guard case .text(let answer)? = item.question.answers.first else {
                 return "\(index + 1). \(item.question.reason)"
             }

@@ -35,7 +35,7 @@ package struct PasswordSubstitutes: Codable, Sendable {
         let number = numbers[checksum] ?? saved[checksum] ?? highest + 1
         numbers[checksum] = number
         if saved.updateValue(number, forKey: checksum) != number {
-            // Ignore a failure. The command's own save reports a state folder that cannot be written.
+            // Ignore a failure. If the state folder cannot be written, saving the command reports that.
             try? store?.folder.write(Array(JSONEncoder().encode(saved)), to: Self.file)
         }
         return Self.prefix + "\(number)"

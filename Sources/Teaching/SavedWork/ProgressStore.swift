@@ -21,7 +21,7 @@ package struct ProgressStore: Sendable {
 
     private static let progressFile = "progress.json"
     private static let nameFile = "name"
-    /// The entries that Kubarium makes in the folder.
+    /// The names of the files and folders that Kubarium creates in the state folder.
     private static let ownNames: Set<String> = [
         progressFile, "progress.json.damaged", "history", "attempts", "practice.json", "courses",
         nameFile, enrolmentsFile, "class.json.damaged",

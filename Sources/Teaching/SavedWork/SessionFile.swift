@@ -14,7 +14,7 @@ package struct SessionFile: Codable, Sendable {
     private let cause: String
     private var last: Version?
 
-    /// Describes the session that one version of the file comes from.
+    /// Identifies the session from which one version of the file was written.
     package struct Version: Codable {
         /// A number that identifies the attempt. The number stays the same after `undo`.
         package var identity: Int

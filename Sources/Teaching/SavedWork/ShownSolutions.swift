@@ -1,8 +1,8 @@
 import Encoding
 package import UserFiles
 
-/// The teacher's own labs whose solutions a class shows. The class's server writes the list into
-/// the class's folder, and the learners' sessions read the list there.
+/// Lists the teacher's own labs whose solutions are visible to the class. The class's server writes
+/// the list into the class's folder, and the learners' sessions read the list there.
 package struct ShownSolutions {
     private static let file = "shown-solutions.txt"
     private let folder: PrivateFolder
@@ -15,7 +15,7 @@ package struct ShownSolutions {
             classFolder: store.folder.path.parts(between: "/").dropLast(2).joined(separator: "/"))
     }
 
-    /// The names of the labs.
+    /// The names of the labs whose solutions are visible.
     package var labs: [String] {
         TextFile.lossyText((try? folder.read(Self.file)) ?? []).parts(
             between: "\n", omittingEmpty: true)

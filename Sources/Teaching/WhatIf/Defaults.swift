@@ -7,7 +7,7 @@ enum Defaults {
     static let cpus = 64
     /// The memory of each simulated node, in GiB.
     static let memory = 256
-    /// The most pods on one node. This is the default of the kubelet's `maxPods`.
+    /// The maximum number of pods on one node. This is the default of the kubelet's `maxPods`.
     static let podsPerNode = 110
     /// How many seconds the preStop hook in a suggested patch waits. This is longer than kube-proxy
     /// needs to remove the pod, and far shorter than the default grace period.
@@ -26,12 +26,11 @@ enum Defaults {
     /// The shortest time for which the cluster is observed after a node is powered off. Kubernetes
     /// notices the loss within this time.
     static let nodeLossTime: Duration = .seconds(90)
-    /// How many times at most the study adds patches and measures again. Fixing one problem can
-    /// reveal another.
+    /// The maximum number of rounds of adding patches and measuring again. Fixing one problem can reveal another.
     static let rounds = 4
-    /// The most seconds of processor time for simulating one event.
+    /// The maximum processor time for simulating one event, in seconds.
     static let trialSeconds = 300
-    /// The most input files that `what-if` reads.
+    /// The maximum number of input files that `what-if` reads.
     static let files = 2000
     /// The largest total size of the input files, in bytes.
     static let bytes = 16 << 20

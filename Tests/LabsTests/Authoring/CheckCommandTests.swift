@@ -26,7 +26,7 @@ struct CheckCommandTests {
         try await onOwnThread { try body(folder) }
     }
 
-    /// Routes of one lab that one test case plays, each without the `== ` before its name.
+    /// The routes of one lab that a single test case plays. Each route's text omits the leading `== `.
     struct Batch: CustomTestStringConvertible {
         let lab: String
         let routes: ArraySlice<String>

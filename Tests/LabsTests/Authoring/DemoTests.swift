@@ -130,9 +130,7 @@ struct DemoTests {
         #expect(typed(player.press(.next, at: .zero)) == "kubectl create -f web.yaml\n")
     }
 
-    @Test(
-        "after the demo's last command, the key b goes back, and after the key q no key has an effect"
-    )
+    @Test("after a demo's last command, b still goes back; after q, all keys are ignored")
     func end() throws {
         var player = try Self.player()
         _ = play(&player)

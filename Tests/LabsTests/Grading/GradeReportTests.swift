@@ -97,7 +97,7 @@ struct CopyTests {
     }
 
     @Test(
-        "two hand-ins are copies if they share at least two failed commands, and 80 percent of the shorter list"
+        "hand-ins are copies if they share at least two failed commands and 80 percent of the shorter list"
     )
     func threshold() {
         let whole = marks(.slip, 0..<10)
@@ -282,7 +282,7 @@ struct GradeFormatTests {
         #expect(!text.unicodeScalars.contains { $0.value < 32 && $0 != "\n" })
     }
 
-    @Test("a lost step of a drill costs no more than the points that are missing")
+    @Test("the deduction for a drill's failed step never exceeds the points missing from the total")
     func partialCredit() {
         var verdict = Verdict(
             .failed,

@@ -73,7 +73,7 @@ struct LineAndContainerTests {
     }
 
     @Test(
-        "filtered= fails only if the later programs in the pipeline print output that lacks the text",
+        "`filtered=` fails only if a later program in the pipeline prints output without the text",
         arguments: [("", true), ("> f", true), ("| sed s/a/b/ | wc", true), ("| grep uid", false)])
     func filtered(_ rest: String, counts: Bool) throws {
         let open = try OpenLab("goal: did request resource=namespaces filtered=*Active*")

@@ -29,7 +29,7 @@ struct BusyPodTests {
     }
 
     @Test(
-        "a busy loop shows in top, obeys its limit and shares the node by requests, but is not executed"
+        "a busy loop is not executed, but shows in top, obeys its limit and shares the node by requests"
     )
     func accounted() throws {
         let console = try console(addOns: ["metrics-server"])
@@ -74,7 +74,7 @@ struct BusyPodTests {
         #expect(console.type("kubectl get pod a -o jsonpath={..restartCount}") == ["0"])
     }
 
-    @Test("cpu.stat, top and uptime show load, and what a limit does to it")
+    @Test("cpu.stat, top and uptime show a pod's load and its throttling")
     func inside() throws {
         let console = try console()
         console.type(pod("a", "yes > /dev/null", resources: #"{"limits":{"cpu":"200m"}}"#))

@@ -50,7 +50,7 @@ struct FailoverTests {
 
     // MARK: - The order of events
 
-    /// Seconds since the fault, by event.
+    /// Returns the recorded time of each event, in seconds after the fault.
     private static func recorded(_ fault: String) throws -> [String: Double] {
         let part = try #require(
             try Recordings.text("failover.txt").splitOnce("== part 1: \(fault)\n")?.1.splitOnce(
@@ -142,7 +142,7 @@ struct FailoverTests {
 
     // MARK: - Any faults
 
-    /// The machines on which `component` runs, has got its Lease, and has not given up.
+    /// Returns the machines on which `component` is running and acts as the leader of its Lease.
     private static func leaders(of component: String, _ cluster: Cluster) -> [String] {
         cluster.machines.filter { node in
             node.runtime.containers(ofPod: nil).contains { container in

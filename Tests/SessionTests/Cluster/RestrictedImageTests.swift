@@ -56,7 +56,7 @@ struct RestrictedImageTests {
         }
     }
 
-    /// An image with steps. Copies of one in other registries are left out.
+    /// An image that has start-up steps. Copies of the same image in other registries are omitted.
     private struct Server {
         let name: String
         let row: ImageRow

@@ -39,7 +39,7 @@ struct ShutDownTests {
         return parts.map { Watched(name: $0, object: $1) }
     }
 
-    @Test("prints nothing more, has no task left, and is freed", arguments: [1, 3])
+    @Test("a shut-down cluster is silent, has no tasks, and is freed", arguments: [1, 3])
     func freed(etcdMembers: Int) throws {
         var topology = Topology(nodeCount: 2, etcdMembers: etcdMembers)
         if etcdMembers == 1 {

@@ -199,7 +199,7 @@ struct SteadyClusterTests {
 
     // MARK: - Who reads a heartbeat
 
-    @Test("a command finds the Leases renewed after a jump, and after its own sleep during a jump")
+    @Test("a command sees renewed Leases after a clock jump, even if it slept during the jump")
     func afterWait() throws {
         let console = try open()
         console.type("(sleep 9000; \(Self.oldestRenewal) > age) &")

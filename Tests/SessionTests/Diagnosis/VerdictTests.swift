@@ -58,7 +58,7 @@ struct VerdictTests {
 
     /// A broken cluster also tests the scenes in states that no lab reaches.
     @Test(
-        "it names the injected fault in five lines, and every scene can still be drawn",
+        "why names the injected fault in five lines, and every scene can still be drawn",
         arguments: PlantedFault.all)
     func cause(_ fault: PlantedFault) throws {
         let session = try LearnerSession(.init(simulation: Simulation(seed: 5)))
@@ -78,7 +78,7 @@ struct VerdictTests {
         SceneTests.drawEverything(console)
     }
 
-    /// The English verdict, once the whole answer has been checked in both languages.
+    /// Checks the whole answer to `line` in both languages, and returns the English verdict.
     private func ask(_ line: String, _ console: SessionConsole) -> [String] {
         let verdicts = [Language.chinese, .english].map { language in
             console.session.feed(.language(language), to: "")

@@ -14,7 +14,7 @@ struct WhyTests {
         SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: seed), pace: pace)))
     }
 
-    @Test("a pod's chain leads from the typed command through each component")
+    @Test("why traces a pod from the typed command through each component")
     func chain() throws {
         let console = try console()
         console.type(
@@ -43,7 +43,7 @@ struct WhyTests {
             verdict.contains { $0.hasPrefix("cause  The replicaset controller is switched off") })
     }
 
-    @Test("a static pod's manifest that cannot be parsed is the cause")
+    @Test("why names an unparsable static pod manifest as the cause")
     func invalidManifest() throws {
         let console = try console()
         console.type("mv /etc/kubernetes/manifests/kube-controller-manager.yaml ~; sleep 120")
@@ -54,7 +54,7 @@ struct WhyTests {
         #expect(verdict.contains(/manager\.yaml\s+is\s+not\s+valid\s+YAML/), "\(verdict)")
     }
 
-    @Test("a pending pod's reasons are those of FailedScheduling, with their numbers")
+    @Test("why gives a pending pod's FailedScheduling reasons, with their numbers")
     func pending() throws {
         let console = try console()
         console.type("kubectl cordon server5-node1")
@@ -104,7 +104,7 @@ struct WhyTests {
         }
     }
 
-    @Test("at pace step a Deployment's pod appears one reconcile at a time")
+    @Test("at pace `step`, a Deployment's pod appears one reconcile at a time")
     func steps() throws {
         let console = try console(pace: .step)
         console.type("step 50")
@@ -133,7 +133,7 @@ struct WhyTests {
 
 /// Watches workloads as any client would, without the history.
 private struct Witness {
-    /// By resourceVersion.
+    /// The observed events, keyed by resourceVersion.
     let events:
         Confined<[String: (subject: History.Subject, type: WatchEvent.Kind, at: SimulatedInstant)]>
 

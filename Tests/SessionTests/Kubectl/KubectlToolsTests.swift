@@ -239,7 +239,7 @@ struct CopyTests {
         ),
     ]
 
-    @Test("errors have upstream's wording")
+    @Test("kubectl cp's errors have upstream's wording")
     func refused() throws {
         let prompt = try Self.prompt()
         for (words, text) in Self.refusals { #expect(prompt.type("kubectl cp \(words)") == text) }
@@ -268,7 +268,7 @@ struct PortForwardTests {
         return prompt
     }
 
-    @Test("from another terminal, curl reaches the pod until Ctrl-C")
+    @Test("port-forward lets curl in another terminal reach the pod until Ctrl-C")
     func terminals() throws {
         let prompt = try Self.prompt()
         let session = prompt.session
@@ -286,7 +286,7 @@ struct PortForwardTests {
         #expect(prompt.type("curl -s localhost:8080; echo $?") == "7")
     }
 
-    @Test("it works in the background, for a Service's port and for several")
+    @Test("port-forward works in the background, for a Service and with several ports")
     func background() throws {
         let prompt = try Self.prompt()
         prompt.type("kubectl port-forward svc/web 8000 9000:8000 > log 2>&1 &")
@@ -307,7 +307,7 @@ struct PortForwardTests {
                 """)
     }
 
-    @Test("it exits after a connection to a port on which nothing listens")
+    @Test("port-forward exits after a connection to a port on which nothing listens")
     func lost() throws {
         let prompt = try Self.prompt()
         prompt.type("kubectl port-forward deploy/web 8080:81 > log 2>&1 &")
@@ -345,7 +345,7 @@ struct PortForwardTests {
         ),
     ]
 
-    @Test("errors have upstream's wording")
+    @Test("port-forward's errors have upstream's wording")
     func refused() throws {
         let prompt = try Self.prompt()
         for (words, text) in Self.refusals {
@@ -399,7 +399,7 @@ struct DescriptionTests {
 
 @Suite("kubectl set env", .contained)
 struct SetEnvironmentTests {
-    @Test("variables come from the keys of a ConfigMap or a Secret")
+    @Test("kubectl set env takes variables from the keys of a ConfigMap or a Secret")
     func references() throws {
         let prompt = try Prompt()
         prompt.type("kubectl create cm conf --from-literal=b.x=1 --from-literal=Z=3")
@@ -458,7 +458,7 @@ struct ConfigEntryTests {
         for (words, text) in lines { #expect(prompt.type("kubectl config \(words)") == text) }
     }
 
-    @Test("certificates are named, embedded and flattened")
+    @Test("kubectl config can reference certificate files, embed them, and flatten them")
     func certificates() throws {
         let prompt = try Prompt()
         prompt.type("echo CERT > ann.crt; echo KEY > ann.key")
@@ -476,7 +476,7 @@ struct ConfigEntryTests {
 
 @Suite("Requests through the service proxy", .contained)
 struct ServiceProxyTests {
-    @Test("a port is found by its name and its number, and by nothing else")
+    @Test("the service proxy finds a port only by its name or its number")
     func ports() throws {
         let prompt = try Prompt()
         prompt.type("kubectl run web --image=nginx --labels=app=web")
@@ -496,7 +496,7 @@ struct ServiceProxyTests {
 
 @Suite("kubectl exec -it", .contained)
 struct ExecTests {
-    @Test("the output goes where the shell sends it")
+    @Test("the output of kubectl exec -it can be piped and redirected")
     func redirected() throws {
         let prompt = try Prompt()
         prompt.type("kubectl run b --image=busybox -- sleep 10000")

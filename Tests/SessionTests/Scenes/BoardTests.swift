@@ -27,7 +27,7 @@ struct BoardTests {
         try Picture("loop", console).shapes.filter { $0.text("form") == form }
     }
 
-    @Test("two events wait on their wire, and become one entry of the queue")
+    @Test("the board shows two undelivered events, which then merge into one queue entry")
     func eventsMerge() throws {
         let console = try console()
         console.type("race deployment; step deployment")
@@ -84,7 +84,7 @@ struct BoardTests {
         #expect(sentences(console).contains(line))
     }
 
-    @Test("the map has no film of what has happened in a race")
+    @Test("the map does not animate changes that were made during a race")
     func noFilm() throws {
         let console = try console()
         console.type("race scheduler")

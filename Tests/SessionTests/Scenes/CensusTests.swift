@@ -10,7 +10,7 @@ import Testing
 
 @Suite("Census", .contained)
 struct CensusTests {
-    @Test("in each frame of a film, the indexes give the same results as a full search")
+    @Test("in each frame of an animation, the indexes give the same results as a full search")
     func indexes() throws {
         let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 4))))
         console.type(

@@ -24,7 +24,7 @@ struct FollowingMapTests {
         return console
     }
 
-    @Test("the overview counts a Deployment's pods, and its film names no component")
+    @Test("the overview counts a Deployment's pods, and its animation names no component")
     func wishes() throws {
         let console = try site()
         console.type("kubectl create cm colours --from-literal=a=b")
@@ -44,7 +44,7 @@ struct FollowingMapTests {
     }
 
     @Test(
-        "the film of a connection ends at the pod that has answered it",
+        "a connection's animation ends at the pod that answered",
         arguments: ["cluster", "overview"])
     func connection(scene: String) throws {
         let console = try site()
@@ -81,7 +81,7 @@ struct FollowingMapTests {
         #expect(tag["state"] == nil && tag.text("label").hasSuffix(" failed earlier"))
     }
 
-    @Test("without a name, pod and access show the pod that a command has used last")
+    @Test("by default, the scenes `pod` and `access` show the pod that was used last")
     func lastPod() throws {
         let console = try console()
         for (line, pod) in [
@@ -109,7 +109,7 @@ struct FollowingMapTests {
         #expect(picture.hops.count == 4 && picture["device 4"]?.text("label") == "veth")
     }
 
-    @Test("a call of etcdctl passes no gate")
+    @Test("the map shows an etcdctl call going directly to etcd")
     func etcdctl() throws {
         let console = try console()
         console.type("etcdctl get /registry/namespaces/default")
@@ -143,7 +143,7 @@ struct FollowingMapTests {
     }
 
     @Test(
-        "a log shows the last four values without routine entries, and marks that there are earlier ones"
+        "the raft scene shows a log's last four values, hides routine entries, and marks earlier ones"
     )
     func logs() throws {
         let console = try console(etcdMembers: 3)

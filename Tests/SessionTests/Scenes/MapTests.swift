@@ -24,7 +24,7 @@ struct MapTests {
         try #require(Inspection(id, in: ClusterReader(console.session.cluster))).value(in: .english)
     }
 
-    @Test("the film of a new Deployment visits each component in order, and shows the pod's states")
+    @Test("a new Deployment's animation visits each component in order, and shows the pod's states")
     func deployment() throws {
         let console = try console()
         console.type("kubectl create deploy web --image=nginx")
@@ -55,7 +55,7 @@ struct MapTests {
     }
 
     @Test(
-        "after random changes, the film has the recorded writes in order, and ends with the pods that kubectl lists",
+        "after random changes, the animation has the recorded writes in order, and ends with the pods that kubectl lists",
         arguments: 1...UInt64(2))
     func record(seed: UInt64) throws {
         let console = try console(seed: seed)
@@ -172,7 +172,7 @@ struct MapTests {
     }
 
     @Test(
-        "service lists each DNS name that was tried, and draws 127.0.0.1 inside the client's machine"
+        "the service scene lists each tried DNS name, and draws 127.0.0.1 in the client's machine"
     )
     func lookupsAndLoopback() throws {
         let console = try console()
@@ -213,7 +213,7 @@ struct MapTests {
         #expect(!captions.contains { $0.contains("stops the containers") })
     }
 
-    @Test("scheduler shows a request that is far too large as rejected")
+    @Test("the scheduler scene shows a request that is far too large as rejected")
     func hugeRequest() throws {
         let console = try console()
         console.type(
@@ -223,7 +223,7 @@ struct MapTests {
         #expect(picture["verdict on server5-node1"]?.text("note") == "Insufficient memory")
     }
 
-    @Test("owners counts the ReplicaSets and Ingresses that it has no room for")
+    @Test("the owners scene shows \"and N more\" for ReplicaSets and Ingresses that do not fit")
     func manyRelatives() throws {
         let console = try console()
         console.type("kubectl create deploy web --image=nginx; kubectl expose deploy web --port=80")
@@ -236,7 +236,7 @@ struct MapTests {
         #expect(picture["more of service/web"]?.text("label") == "and 1 more")
     }
 
-    @Test("owners draws each pod once, and names the image of a ReplicaSet")
+    @Test("the owners scene draws each pod once, and names the image of a ReplicaSet")
     func podsOnce() throws {
         let console = try console()
         console.type(
@@ -248,7 +248,7 @@ struct MapTests {
         #expect(picture.shapes.contains { $0.text("label").hasPrefix("2 pods of web-") })
     }
 
-    @Test("versions shows the files of two writers, and a write's result until its file changes")
+    @Test("the versions scene shows two writers' files, and a write's result until a file edit")
     func copies() throws {
         let console = try console()
         let scene = "versions cm/c Ann=a.yaml Ben=b.yaml"
@@ -271,7 +271,7 @@ struct MapTests {
         #expect(try Picture(scene, console)["copy 1 k"]?.text("label") == "k: 11")
     }
 
-    @Test("in overview, a deletion moves to the pod, and a Service without endpoints has no colour")
+    @Test("the overview animates a deletion to its pod; a Service without endpoints has no colour")
     func deletion() throws {
         let console = try console()
         console.type("kubectl run p --image=nginx --port=80 --expose; sleep 20")
@@ -283,7 +283,7 @@ struct MapTests {
         #expect(try #require(picture["service/p"])["hue"] == nil)
     }
 
-    @Test("pod counts the containers that it has no room for")
+    @Test("the pod scene shows \"and N more\" for containers that do not fit")
     func manyContainers() throws {
         let console = try console()
         let containers = (1...7).map { "{name: c\($0), image: busybox, command: [sleep, 1h]}" }
@@ -292,7 +292,7 @@ struct MapTests {
         #expect(try Picture("pod p", console)["more containers"]?.text("label") == "and 2 more")
     }
 
-    @Test("pod has a line for each variable of envFrom, and shows no value of a Secret")
+    @Test("the pod scene has a line for each envFrom variable, and hides the values of Secrets")
     func imported() throws {
         let console = try console()
         console.type(
@@ -309,7 +309,7 @@ struct MapTests {
             ])
     }
 
-    @Test("the offered commands stop and start each component, and its work waits meanwhile")
+    @Test("the map's commands stop and start each component, whose work waits while it is stopped")
     func stopping() throws {
         let console = try console()
         console.type("kubectl create deploy web --image=nginx; sleep 20")
@@ -361,8 +361,7 @@ struct MapTests {
         for scene in ["overview", "owners", "scheduler"] { _ = try Picture(scene, console) }
     }
 
-    @Test(
-        "a changed label reaches the file when the kubelet has written it, and never the variable")
+    @Test("the pod scene shows a changed label reaching its file, but never its variable")
     func label() throws {
         let console = try console()
         let field = #"fieldRef: {fieldPath: "metadata.labels['"'"'t'"'"']"}"#
@@ -384,7 +383,7 @@ struct MapTests {
         #expect(picture["c 0"]?.text("state") == "bad" && picture["c 0"]?.text("note") == "")
     }
 
-    @Test("access shows which of the token and ca.crt a call has used, and what an ambassador adds")
+    @Test("the access scene shows if a call used the token and ca.crt, and what an ambassador adds")
     func access() throws {
         let console = try console()
         let proxy = "{name: a, image: bitnami/kubectl, command: [kubectl, proxy]}"
@@ -424,7 +423,7 @@ struct MapTests {
         #expect(dialled["refused way"]?.text("head") == "cross" && dialled["status"] == nil)
     }
 
-    @Test("access shows an ambassador that is not running, and still shows its mounted token")
+    @Test("the access scene shows an ambassador that is not running, and its mounted token")
     func stoppedAmbassador() throws {
         let console = try console()
         let proxy = "{name: a, image: bitnami/kubectl, command: [kubectl-proxy]}"
@@ -440,7 +439,7 @@ struct MapTests {
     }
 
     @Test(
-        "service counts each pod's connections, which pass kube-proxy only in userspace mode"
+        "the service scene counts each pod's connections; only userspace mode routes via kube-proxy"
     )
     func service() throws {
         let console = try console()
@@ -469,7 +468,7 @@ struct MapTests {
     }
 
     @Test(
-        "raft shows lost messages, an election, and an entry that is overwritten after the partition heals",
+        "the raft scene shows lost messages, an election, and an entry overwritten after a partition",
         arguments: 1...UInt64(3))
     func raft(seed: UInt64) throws {
         let console = try console(etcdMembers: 5, seed: seed)
@@ -511,7 +510,7 @@ struct MapTests {
     }
 
     @Test(
-        "the film of an election names the candidates once per term, and explains a split vote",
+        "an election's animation names the candidates once per term, and explains a split vote",
         arguments: 1...UInt64(3))
     func election(seed: UInt64) throws {
         let console = try console(etcdMembers: 5, seed: seed)

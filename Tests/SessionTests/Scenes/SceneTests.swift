@@ -32,7 +32,7 @@ struct SceneTests {
                 for character in texts(in: scene.value(in: language)).joined()
                 where character != " " { painted[character, default: 0] -= 1 }
                 #expect(painted.values.allSatisfy { $0 >= 0 }, "\(lines.joined(separator: "\n"))")
-                // A text that ran over an edge would have replaced it.
+                // Check that the corners are paired. Text that overflowed a box would have overwritten one.
                 for (left, right) in [("┌", "┐"), ("└", "┘"), ("╔", "╗"), ("╚", "╝")] {
                     #expect(
                         lines.allSatisfy {
@@ -56,7 +56,7 @@ struct SceneTests {
         console.type("draw \(words) --sentences")
     }
 
-    @Test("owners shows the namespace of the context")
+    @Test("the owners scene shows the namespace of the current context")
     func ownersOfContext() throws {
         let console = try console()
         console.type("kubectl config set-context --current --namespace kube-system")
@@ -64,7 +64,7 @@ struct SceneTests {
         #expect(!sentences("owners -n default", console).joined().contains("coredns"))
     }
 
-    @Test("cluster does not list a later request's answer under a failed command")
+    @Test("the cluster scene does not show a later response under a failed command")
     func failedCommand() throws {
         let console = try console()
         console.type("kubectl create namespace default")
@@ -73,7 +73,7 @@ struct SceneTests {
         #expect(text.contains("409") && !text.contains("with 200"))
     }
 
-    @Test("pod shows the values in the running container, also if the object has changed since")
+    @Test("the pod scene shows the running container's values, even if the object has changed")
     func pod() throws {
         let console = try console()
         let field = #"fieldRef: {fieldPath: "metadata.labels['"'"'t'"'"']"}"#
@@ -104,7 +104,7 @@ struct SceneTests {
     }
 
     @Test(
-        "pod shows whether a call used ca.crt and the token, and an ambassador on any port"
+        "the pod scene shows whether a call used ca.crt and the token, and an ambassador on any port"
     )
     func wayOut() throws {
         let console = try console()
@@ -140,7 +140,7 @@ struct SceneTests {
         Self.drawEverything(console)
     }
 
-    @Test("request marks the station that refused, and follows a write to the kubelet")
+    @Test("the request scene marks the stage that refused, and follows a write to the kubelet")
     func request() throws {
         let console = try console()
         let refusals = [
@@ -166,7 +166,7 @@ struct SceneTests {
                 lines.contains), "\(lines)")
     }
 
-    @Test("request lists admission after validation if a quota has refused the write")
+    @Test("the request scene lists admission after validation if a quota refused the write")
     func quota() throws {
         let console = try console()
         console.type("kubectl create quota q --hard=pods=0; sleep 2; kubectl run p --image=nginx")
@@ -176,7 +176,7 @@ struct SceneTests {
         #expect(stations == ["OK: validation:", "Problem: admission:"])
     }
 
-    @Test("loop shows failed syncs, and a controller that is stopped")
+    @Test("the loop scene shows failed syncs, and a controller that is stopped")
     func loop() throws {
         let console = try console()
         console.type(
@@ -197,7 +197,7 @@ struct SceneTests {
         #expect(try !Picture("loop", console).shapes.contains { $0.text("form") == "pile" })
     }
 
-    @Test("loop shows the keys that the controller's queue really holds")
+    @Test("the loop scene shows the keys that the controller's queue really holds")
     func queue() throws {
         let console = try console()
         console.type("for n in web db; do kubectl create deploy $n --image=nginx; done; sleep 20")
@@ -229,7 +229,7 @@ struct SceneTests {
     }
 
     @Test(
-        "after random changes, owners has the pods and endpoints that kubectl lists",
+        "after random changes, the owners scene has the pods and endpoints that kubectl lists",
         arguments: 1...UInt64(2))
     func owners(seed: UInt64) throws {
         let console = try console(seed: seed)
@@ -429,7 +429,7 @@ struct SceneTests {
         Self.drawEverything(console)
     }
 
-    @Test("versions names each file, marks a lost update, and keeps earlier writes in their lanes")
+    @Test("the versions scene names each file, marks a lost update, and keeps old writes in lanes")
     func lostUpdate() throws {
         let console = try console()
         console.type("kubectl create cm c --from-literal=k=1; kubectl get cm c -o yaml > old.yaml")
@@ -465,7 +465,7 @@ struct SceneTests {
         #expect(try messages().last?.hasPrefix("true write patch, based on v") == true)
     }
 
-    @Test("raft shows a quorum for exactly the members at which a write succeeds")
+    @Test("the raft scene shows a quorum for exactly the members at which a write succeeds")
     func raft() throws {
         let console = try console(etcdMembers: 5)
         console.type("unset ETCDCTL_ENDPOINTS")
@@ -495,7 +495,7 @@ struct SceneTests {
         }
     }
 
-    @Test("raft shows an entry that a later leader has overwritten")
+    @Test("the raft scene shows an entry that a later leader has overwritten")
     func raftLoss() throws {
         let console = try console(etcdMembers: 5)
         console.type("unset ETCDCTL_ENDPOINTS")
@@ -510,7 +510,7 @@ struct SceneTests {
         #expect(row.contains("\(leader): lost") && !row.contains("yes"), "\(row)")
     }
 
-    @Test("nodes has each pod in the box of its node, and each chip can be inspected")
+    @Test("the nodes scene draws each pod inside its node, and each pod can be inspected")
     func nodes() throws {
         let console = try console()
         console.type("kubectl create deploy web --image=nginx --replicas=5; sleep 20")
@@ -532,7 +532,7 @@ struct SceneTests {
         }
     }
 
-    @Test("packet ends at the pod that answered, in each mode of kube-proxy")
+    @Test("the packet scene ends at the pod that answered, in each mode of kube-proxy")
     func packet() throws {
         let console = try console()
         console.type(
@@ -569,7 +569,7 @@ struct SceneTests {
             ])
     }
 
-    @Test("scheduler has the requests that describe shows, and marks the chosen node")
+    @Test("the scheduler scene shows the same requests as describe, and marks the chosen node")
     func scheduler() throws {
         let console = try console()
         console.type(
@@ -584,7 +584,7 @@ struct SceneTests {
         #expect(lines.contains("Problem: Insufficient cpu.") && lines.contains("OK: \(chosen):"))
     }
 
-    @Test("draw and why do not change the output of later commands")
+    @Test("`draw` and `why` do not change the output of later commands")
     func harmless() throws {
         let screens = try [
             "true",

@@ -36,7 +36,7 @@ struct ControllerProgramTests {
         session.feed(.file(path: "/root/own.sh", contents: Array(script.utf8)), to: "")
     }
 
-    @Test("a script does the work of a built-in component until --builtin, and why names it")
+    @Test("a script replaces a built-in component until --builtin, and `why` names the script")
     func script() {
         write("echo '{}'")
         #expect(
@@ -58,7 +58,7 @@ struct ControllerProgramTests {
         #expect(console.type(Self.nodeOfWeb).first?.hasPrefix("server") == true)
     }
 
-    @Test("the next run gets the note, the events, and the outcome of each write")
+    @Test("a controller program's next run gets its note, the events, and each write's outcome")
     func memory() {
         write(
             """
@@ -142,7 +142,7 @@ struct ControllerProgramTests {
                 == ["default", "kube-system"])
     }
 
-    @Test("any kind can have a controller, which watches the kinds that it is given")
+    @Test("a learner's controller can manage any kind, and watches the kinds given by --watch")
     func anyKind() {
         let script = """
             jq '.object.metadata.name as $name | {writes: [select($name == "tea" and .cache.secrets == [])
@@ -189,7 +189,7 @@ struct ControllerProgramTests {
         #expect(SessionConsole(copy).type(Self.nodeOfWeb) == ["server5-node1"])
     }
 
-    @Test("a real program runs only if it is allowed, and not for a course")
+    @Test("a real program runs only with --allow-program, and never from a course's command")
     func permission() throws {
         #expect(
             console.type("controller scheduler own.py").joined().contains(

@@ -70,7 +70,7 @@ struct HuntTests {
         return console.type("race hunt.yaml --hunt")
     }
 
-    @Test("the verdict says what was varied, and what was not")
+    @Test("a hunt's verdict lists the conditions that it varied and those that it did not")
     func verdict() {
         let lines = hunt(Self.puzzle + "refusals: 1\nnotVaried: [owners]", with: Self.script())
         #expect(lines.first == "✓ Enough pods")
@@ -100,7 +100,7 @@ struct HuntTests {
         #expect(lines[6] == "Result: web has 0.")
     }
 
-    @Test("an expired watch hides the event of a pod that has come and gone, also in the replay")
+    @Test("an expired watch hides a short-lived pod's events, in the hunt and in its replay")
     func expiredWatch() {
         let lines = hunt(Self.puzzle + "expiredWatches: 1", with: Self.script())
         #expect(lines.contains { $0.contains("loses its watch of pods") })
@@ -114,7 +114,7 @@ struct HuntTests {
         #expect(console.type("kubectl get pod mine -o jsonpath={.status.phase}") == ["Running"])
     }
 
-    @Test("while a run's writes wait for their moves, controller shows the input of that run")
+    @Test("while a run's writes are pending, `controller --input` shows the input of that run")
     func inputInReplay() {
         hunt(Self.puzzle + "lostRequests: 1", with: Self.script())
         console.type("step --replay 1")
@@ -128,7 +128,7 @@ struct HuntTests {
         #expect(hunt(Self.puzzle + Self.faults, with: script).first == "✓ Enough pods")
     }
 
-    @Test("a write that the role may not send is named, with the writes that it may send")
+    @Test("a forbidden write is reported together with the writes that the role allows")
     func permission() {
         let script =
             #"jq '{writes: [{patch: (.object | {kind, metadata: {name: .metadata.name}})}]}'"#
@@ -183,7 +183,7 @@ struct HuntTests {
     }
 
     @Test(
-        "a mistake in a closed puzzle is named",
+        "the error for an invalid closed puzzle names the mistake",
         arguments: [
             ("setup: ls", "setup does not belong in a puzzle with start"),
             ("interventions: [{command: ls, text: a}]", "interventions[0].command is unknown"),

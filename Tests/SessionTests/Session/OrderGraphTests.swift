@@ -4,7 +4,7 @@ import Testing
 
 @testable import Races
 
-/// The search's choice of orders, in a game without a cluster: the actors `a` and `b` each count to 3.
+/// Tests which orders the search tries, in a game without a cluster: the actors `a` and `b` each count to 3.
 @Suite("OrderGraph", .contained)
 struct OrderGraphTests {
     private func position(_ order: [Puzzle.Choice], isBroken: (_ a: Int, _ b: Int) -> Bool)

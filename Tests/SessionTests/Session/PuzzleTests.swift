@@ -102,7 +102,7 @@ struct PuzzleTests {
         #expect(error?.description.hasPrefix(message) == true)
     }
 
-    @Test("the moves that break the rule do not break it once the safeguard is back")
+    @Test("moves that break a puzzle's rule no longer break it when the safeguard is restored")
     func breakAndReplay() throws {
         let console = try console()
         type("kubectl create configmap mine; race twice.yaml", at: console)
@@ -121,7 +121,7 @@ struct PuzzleTests {
         #expect(type("kubectl get configmap mine -o name", at: console) == ["configmap/mine"])
     }
 
-    @Test("no container of the last order runs when a puzzle begins again")
+    @Test("restarting a puzzle stops the containers of the previous attempt")
     func containers() throws {
         let source = Self.puzzle.replacing("schedulerName: none, ", with: "")
         let console = try console(files: ["twice.yaml": source])
@@ -156,7 +156,7 @@ struct PuzzleTests {
                 == true)
     }
 
-    @Test("a pod of the last order holds no CPU when a puzzle begins again")
+    @Test("restarting a puzzle frees the CPU that the previous attempt's pods requested")
     func room() throws {
         let source = Self.puzzle.replacing("schedulerName: none", with: "nodeName: server5-node1")
             .replacing("image: nginx", with: "image: nginx, resources: {requests: {cpu: 3}}")
@@ -190,7 +190,7 @@ struct PuzzleTests {
         #expect(!isReached(.isBroken, console))
     }
 
-    @Test("an edited copy of the puzzle reaches no goal of the original")
+    @Test("solving an edited copy of a puzzle meets no goal of the original puzzle")
     func editedPuzzle() throws {
         let console = try console(files: [
             "twice.yaml": Self.puzzle.replacing("<= $wanted", with: "< 1")
@@ -246,9 +246,7 @@ struct PuzzleTests {
         #expect(!replay.contains { $0.hasPrefix("✓") })
     }
 
-    @Test(
-        "a needless write is not reported with the changes that other components make during its move"
-    )
+    @Test("the report of a needless write ignores concurrent changes by other components")
     func writeOfOthers() {
         let set = Board.Item(resource: "replicasets", object: ["metadata": ["name": "web"]])
         let pod = Board.Item(resource: "pods", object: ["metadata": ["name": "web"]])

@@ -84,7 +84,7 @@ struct RaceTests {
         #expect(podCount == 1)
     }
 
-    @Test("expectations make the controller wait, until a crash gives it a new list")
+    @Test("expectations make a controller wait, until a crash makes it list again")
     func expectations() {
         said("race replicaset --without own-writes")
         overtakeThePod()
@@ -116,7 +116,7 @@ struct RaceTests {
         #expect(said("step replicaset").hasPrefix("replicaset  finds 1 of 1 pods"))
     }
 
-    @Test("a skipped sync runs after a new list, although the list lacks the written pod")
+    @Test("a skipped sync runs after a relist, even if the list lacks the created pod")
     func newList() {
         said("race replicaset")
         overtakeThePod()
@@ -172,7 +172,7 @@ struct RaceTests {
                 "Next it will: create a pod."))
     }
 
-    @Test("a scheduler frees the room of a pod that a new list shows as replaced")
+    @Test("a scheduler frees a pod's resources when a relist shows that the pod was replaced")
     func replacedPod() {
         let run = { (name: String, cpus: Int) in
             let resources = #"{"requests": {"cpu": \#(cpus)}}"#
@@ -188,7 +188,7 @@ struct RaceTests {
                 "chooses server6-node2 for pod/b"))
     }
 
-    @Test("of two schedulers that bind one pod the second fails, and why and trace name it")
+    @Test("if two schedulers bind one pod, the second fails; `why` and `trace` name the winner")
     func twoSchedulers() {
         said("race scheduler scheduler-2; kubectl run a --image=nginx")
         for name in ["scheduler", "scheduler-2"] {
@@ -239,7 +239,7 @@ struct RaceTests {
         #expect(said("kubectl get rs -o name").isEmpty)
     }
 
-    @Test("a kubelet starts a pod only on its moves, and its crash leaves the container running")
+    @Test("a kubelet in a race acts only when stepped, and its crash leaves containers running")
     func kubelet() {
         let name = "kubelet-server5-node1"
         let containers = "ssh server5-node1 crictl ps -q --name '^a$'"
@@ -271,7 +271,7 @@ struct RaceTests {
             said("kubectl delete pod -l app=web; sleep 3").contains("components ran freely for"))
     }
 
-    @Test("every listed component starts as an actor, and the cluster works as before afterwards")
+    @Test("every listed component can be an actor in a race, and the cluster works afterwards")
     func everyComponent() {
         let names = session.cluster.actors.components
         said("race " + names.joined(separator: " "))

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("trace", .contained)
 struct TraceTests {
-    @Test("the requests of a lab's checks are not shown")
+    @Test("`trace` does not show the requests that a lab's checks send")
     func checks() throws {
         let session = try LearnerSession(
             LearnerSession.Configuration(simulation: Simulation(seed: 5)))

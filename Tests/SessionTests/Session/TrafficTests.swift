@@ -50,7 +50,7 @@ struct TrafficTests {
             console.type(
                 "for i in $(seq \(count)); do kubectl create service clusterip s$i --tcp 80; done; sleep 10"
             )
-            // A change of the network makes `traffic` send each request for five seconds.
+            // After a network change, `traffic` really sends every request for five seconds.
             let simulation = console.session.simulation
             let before = simulation.examined
             console.type("heal; sleep 6")
@@ -97,7 +97,7 @@ struct TrafficTests {
     }
 
     @Test(
-        "a curl loop loses requests in a rollout without traffic, unless the pods have a preStop wait",
+        "a curl loop also loses requests during a rollout, unless the pods have a preStop wait",
         arguments: [false, true])
     func curlLoop(waits: Bool) throws {
         let console = try waits ? site(container: Self.preStop) : site()
@@ -144,7 +144,7 @@ struct TrafficTests {
         #expect(lines.contains { $0.hasPrefix("failed") && $0.contains("x") })
     }
 
-    @Test("stop keeps the counts, and invalid arguments are refused")
+    @Test("`traffic stop` keeps the counts, and invalid arguments are refused")
     func words() throws {
         let console = try site()
         console.type("traffic stop")
@@ -156,7 +156,7 @@ struct TrafficTests {
         #expect(console.type("traffic svc/web:81").first?.contains("no TCP port 81") == true)
     }
 
-    @Test("a steady stretch repeats its pattern")
+    @Test("traffic in a period without changes is counted by repeating one pattern of outcomes")
     func pattern() {
         var record = TrafficRecord(start: SimulatedInstant(secondsSinceEpoch: 0))
         let answer = TrafficOutcome.answered(by: .init(pod: "a", version: "v1"))

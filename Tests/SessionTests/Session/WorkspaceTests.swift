@@ -97,7 +97,7 @@ struct WorkspaceTests {
             let notes = try exchange(&mirror, files)
             #expect(notes.count == 1)
             #expect(notes.first?.contains("f12000, f12001 of the workspace") == true, "\(notes)")
-            // One sorts first, one last, one has the name of a file that the session does not see.
+            // One name sorts first, one sorts last, and one belongs to a file that the session does not see.
             for name in ["a", "z", "f12001"] { try files.write("/root/\(name)", [65]) }
             #expect(giveOut(&mirror, files).map { $0.prefix(21) } == ["f12001 is not written"])
             #expect(try exchange(&mirror, files).isEmpty)
@@ -125,7 +125,7 @@ struct WorkspaceTests {
             try files.remove("/root/backup.db")
             #expect(try exchange(&mirror, files).isEmpty)
             #expect(FileManager.default.contents(atPath: folder + "/backup.db") == contents)
-            // A file of the session that has grown too big leaves the old one in the folder.
+            // If a file in the session grows too big, the folder keeps its old version.
             try files.write("/root/log", [65])
             #expect(try exchange(&mirror, files).isEmpty)
             try files.write("/root/log", [UInt8](contents))
@@ -218,7 +218,7 @@ struct WorkspaceTests {
         }
     }
 
-    @Test("a saved session replaces an earlier one, and nothing else")
+    @Test("saving a session may overwrite an earlier session, but no other file")
     func saves() throws {
         try withFolders { folder, _, _ in
             try put("mine", folder + "/notes")

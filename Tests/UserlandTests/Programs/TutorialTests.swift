@@ -95,7 +95,7 @@ struct TutorialTests {
     }
 
     @Test(
-        "pi is computed, its last digit rounded",
+        "perl's bpi computes pi and rounds the last digit",
         arguments: [(1, "3"), (5, "3.1416"), (20, "3.1415926535897932385")])
     func pi(count: Int, digits: String) throws {
         let command = "perl -Mbignum=bpi -wle 'print bpi(\(count))'"

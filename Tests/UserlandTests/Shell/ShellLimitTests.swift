@@ -15,7 +15,7 @@ struct ShellLimitTests {
         #expect(printed.contains("out of memory: Kubarium lets a program hold"))
     }
 
-    @Test("after an endless writer is killed, the reader has a result only below the limit")
+    @Test("the reader of a killed endless writer gets a result only if the data is below the limit")
     func killedWriter() throws {
         let machine = try ShellMachine()
         #expect(try machine.transcript("timeout 1 yes | wc -l").wholeMatch(of: /\d{7}\n/) != nil)
@@ -81,7 +81,7 @@ struct ShellLimitTests {
         #expect(machine.simulation.workTime > .milliseconds(100))
     }
 
-    @Test("whole numbers count up, down and by steps")
+    @Test("seq counts up, down and in steps")
     func counting() throws {
         let printed = try ShellMachine().transcript(
             "seq 3; seq 2 -2 -4; seq -s, 8 11; seq 5 4; seq 1 0.5 2; seq 99999 | tail -n 1")
@@ -134,7 +134,7 @@ struct ShellLimitTests {
     }
 
     @Test(
-        "nesting without end is refused",
+        "the shell refuses endless nesting",
         arguments: [
             "$(", "(", "{ ", "if ", "${x:-", "$((", "\"$(", "while ", "`\\`", "! ", "case ",
         ])

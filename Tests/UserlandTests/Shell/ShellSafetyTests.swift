@@ -29,7 +29,7 @@ struct ShellSafetyTests {
         (["echo a # b \\"], "a\n"), (["echo 'a\\", "b'"], "a\\\nb\n"),
     ]
 
-    @Test("nothing runs until a line without a backslash at its end", arguments: continued)
+    @Test("a trailing backslash delays a command until its last line", arguments: continued)
     func backslash(lines: [String], expected: String) throws {
         let box = try ShellMachine()
         let shown = try box.simulation.run {

@@ -74,7 +74,7 @@ struct ShellSessionTests {
                 + "> echo $i; done\n1\n2\n/tmp # foo\nsh: foo: not found\n/tmp # exit 3\n[3]")
     }
 
-    @Test("a here-document ends only at its delimiter, and Ctrl-C forgets it")
+    @Test("a here-document ends only at its delimiter, and Ctrl-C discards it")
     func hereDocuments() throws {
         let printed = try session([
             .line("cat <<A; cat <<-B"), .line("not A"), .line("B"), .line("A"), .line("two"),

@@ -14,8 +14,7 @@ package struct CheckResult: Codable, Sendable {
 
     /// A message for each expectation of the script that was not met.
     package var problems: [String] = []
-    /// The resulting hand-in. It is set only if the player `keepsHomework`, and the script earned
-    /// full points.
+    /// The resulting hand-in. It is set only if the player's `keepsHomework` is true and the script earned full points.
     package var homework: Homework?
 
     /// Calls `work` for each index below `count`, each time in a forked process, and passes each

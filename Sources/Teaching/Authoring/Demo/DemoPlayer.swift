@@ -13,10 +13,10 @@ import Transcript
 ///     └─ b: a fresh cluster up to the step's start     t: a person has the prompt     q: the end
 /// ```
 /// **Invariants**
-/// 1. The same keys at the same times give the same operations: pauses come from the seed.
+/// 1. Equal keys at equal times give equal operations, because the seed determines the pauses.
 /// 2. While paused, only keys do anything.
 /// 3. A command is typed whole before it is run, and run once.
-/// 4. At the end of a step it waits for the teacher, if there is one.
+/// 4. At the end of a step the player waits for the teacher, if there is one.
 package struct DemoPlayer: Sendable {
     package enum Key: Sendable, Hashable, CaseIterable {
         /// Pauses or resumes the demonstration.

@@ -5,7 +5,7 @@ import Races
 import Session
 import Tutor
 
-/// Checks that some order of moves breaks a puzzle's rule without the safeguards, and that no order does with them.
+/// Checks that a puzzle's rule can be broken by some order of moves without the safeguards, but not with them.
 package struct PuzzleLint {
     private let file: String
     private let source: String
@@ -146,7 +146,7 @@ package struct PuzzleLint {
 }
 
 extension Lab {
-    /// The text of each puzzle that a goal names, by the name of its file.
+    /// The text of each puzzle that the lab's goals refer to, by file name.
     var puzzles: [String: String] {
         steps.flatMap(\.goals).compactMap(\.state).reduce(into: [:]) { puzzles, state in
             if case .puzzle(_, let source) = state.test { puzzles[state.name + ".yaml"] = source }

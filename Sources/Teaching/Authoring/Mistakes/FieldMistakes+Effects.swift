@@ -6,7 +6,8 @@ import Simulation
 
 /// Lists the mistakes in settings that a manifest can express in several ways. Their goals check `EffectiveFields`.
 extension FieldMistakes {
-    /// Returns the mistakes in `part`, or nil if `part` has only one form. `own` has the fields that were typed.
+    /// Returns the mistakes in `part`, or nil if a manifest can express `part` in only one way.
+    /// `own` lists the fields that the teacher has typed.
     func mistakesByEffect(in part: [ObjectField.Link], _ own: [ObjectField]) -> [Mistake]? {
         let keys = part.map(\.key)
         let container = part.through("containers", "initContainers") ?? []
@@ -56,7 +57,8 @@ extension FieldMistakes {
         }
     }
 
-    /// Returns the mistake of a wrong command. Its goal requires the words shared with the task, or else all words.
+    /// Returns the mistake of running a different command. The mistake's goal requires the words that the
+    /// teacher's command shares with the task, or all words of that command if it shares none.
     private func otherCommand(of container: [ObjectField.Link]) -> Mistake {
         let line = container.value(in: effective.value)["commandLine"].string ?? ""
         let script = line.replacing(/^(\S*sh )?-c\s/, with: "")
@@ -79,8 +81,8 @@ extension FieldMistakes {
         return mistake
     }
 
-    /// Returns a test that the pod's log contains the words of the task that `script` prints.
-    /// Returns nil if `script` prints no such words, or also uses other words of the task.
+    /// Returns a test that the pod's log contains the words that `script` prints and that also occur in the task.
+    /// Returns nil if there are no such words, or if `script` uses other words of the task without printing them.
     private func logTest(of script: String, or fallback: DraftGoal) -> DraftGoal? {
         let printed = script.matches(of: /\b(?:echo|printf) ([^;&|>]*)/).map {
             task.sharedWords(with: String($0.1))
@@ -189,7 +191,8 @@ extension FieldMistakes {
 
     // MARK: - Nodes
 
-    /// If `part` limits the pods to some nodes and the task names no method, returns the mistake of having no limit.
+    /// Returns the mistake of letting the pods run on any node. Returns nil unless `part` restricts
+    /// the pods to some nodes and the task does not say which method to use.
     private func otherNodes(_ part: [ObjectField.Link]) -> [Mistake]? {
         let ways = ["nodeSelector", "nodeName", "nodeAffinity"]
         guard let spec = part.through("spec"), part.contains(where: { ways.contains($0.key) }),

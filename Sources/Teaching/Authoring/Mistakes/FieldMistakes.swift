@@ -32,7 +32,7 @@ struct FieldMistakes {
     ) {
         guard let object = writes.last?.stored else { return nil }
         let before = writes[0].old as? Value
-        // An `autoscaling/v1` autoscaler is stored with other field names than the request used.
+        // An `autoscaling/v1` autoscaler is stored with field names that differ from those in the request.
         let isConverted = writes[0].subject.kind == "HorizontalPodAutoscaler"
         let old = ObjectField.writable(in: before).map { $0.links.pattern($0.value) }
         let given = Set(
@@ -41,7 +41,7 @@ struct FieldMistakes {
                     .subtracting(ObjectField.writable(in: write.old as? Value))
             })
         fields = ObjectField.writable(in: object).filter { field in
-            // Data, quantities and Booleans may be stored in another form than the teacher typed.
+            // Data, quantities and Booleans may not be stored exactly as the teacher typed them.
             let isRespelled =
                 ["data", "resources", "hard", "limits"].contains(where: field.keys.contains)
                 || field.value.bool != nil

@@ -19,7 +19,7 @@ struct Mistake {
     /// A change to one object of the solution.
     struct Edit {
         let subject: History.Subject
-        /// The edit applies only while this field has its original value, so it is applied only once.
+        /// The edit applies only while this field has its original value, which prevents applying the edit twice.
         let anchor: ObjectField
         /// Pairs of a JSON pointer and its new value. Nil removes the member.
         let changes: [(pointer: String, value: Value?)]
@@ -41,11 +41,11 @@ struct Mistake {
     /// A sentence, such as "Deployment web lacks readinessProbe".
     var text: String
     var mention: Mention
-    /// The goals that the step gets if the teacher refuses the mistake.
+    /// The goals that are added to the step if the teacher decides that the mistake does not deserve full points.
     var demands: [DraftGoal]
     /// The change that reproduces the mistake; nil if the mistake cannot be reproduced.
     var edit: Edit?
-    /// Whether the teacher is asked without trying the edit, because other values may work.
+    /// Whether the teacher is asked about the mistake without a test of the edit, because other values may work.
     var isAlwaysAsked = false
     /// Identifies the part of an object that the mistake concerns, such as a probe.
     var part = ""
@@ -57,8 +57,8 @@ struct Mistake {
 }
 
 extension Mistake.Edit {
-    /// A script that makes the API server apply the edit to whatever is written from then on. The
-    /// solution can then be typed as it is, whether it uses manifests, flags or patches.
+    /// A script that makes the API server apply the edit to all later writes. The solution can then
+    /// be typed as it is, whether it uses manifests, flags or patches.
     var script: String {
         func operation(_ verb: String, _ pointer: String, _ value: Value?) -> String {
             let json = { String(decoding: JSONWriter.compact($0), as: UTF8.self) }

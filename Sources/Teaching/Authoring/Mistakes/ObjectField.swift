@@ -139,7 +139,7 @@ extension [ObjectField.Link] {
 }
 
 extension History.Subject {
-    /// Whether the object is a pod, or makes pods.
+    /// Whether the object is a pod or creates pods.
     var hasPods: Bool {
         ["Pod", "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob"].contains(
             kind)

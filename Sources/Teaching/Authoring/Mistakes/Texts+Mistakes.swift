@@ -5,7 +5,7 @@ import Simulation
 
 /// The sentences that describe mistakes, and the names of the goals that rule them out.
 extension Texts {
-    /// The most characters of a value that a question quotes.
+    /// The maximum number of characters that a question quotes from a value.
     private static let longestValue = 50
 
     var inInitContainer: String { either(" (init container)", "（初始化容器）") }
@@ -64,7 +64,7 @@ extension Texts {
             "gets the variable \(variable) from \(source)", "从 \(source) 获得变量 \(variable)")
     }
     func mounts(_ volume: String) -> String { either("mounts \(volume)", "挂载 \(volume)") }
-    /// - Parameter path: The mount path. Empty to hide the path from the learner; nil for a read-only goal.
+    /// - Parameter path: The mount path. Pass "" to hide the path from the learner, or nil for a read-only goal.
     func mounts(_ volume: String, at path: String?) -> String {
         guard let path else {
             return either("mounts \(volume) read-only", "以只读方式挂载 \(volume)")

@@ -37,7 +37,7 @@ struct Wording {
                 }
     }
 
-    /// Whether the text has `name` right after one of `nouns`, or after a word such as "called".
+    /// Whether `name` appears in the text directly after one of `nouns`, or after a word such as "called".
     func introduces(_ name: String, as nouns: [String]) -> Bool {
         let words = (nouns + ["called", "named", "name", "名为"]).map { $0.lowercased() }
         return text.matches(of: /([a-z]+|\p{Han}{2}) (?=[`"']?([a-z0-9.:-]*[a-z0-9]))/).contains {
@@ -63,7 +63,7 @@ struct Wording {
             || words.last.map { hasPart($0 + "个") } == true
     }
 
-    /// Returns the words of `value` that the text has too, without fillers.
+    /// Returns the words of `value` that also occur in the text, except for `fillers`.
     func sharedWords(with value: String) -> [String] {
         value.split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init)
             .filter { has($0) && !Self.fillers.contains($0.lowercased()) }

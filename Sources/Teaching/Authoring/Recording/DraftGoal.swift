@@ -26,7 +26,7 @@ struct DraftGoal: Equatable {
     var fallbacks: [DraftGoal] = []
     /// The object that the goal's expected name or count comes from, such as a mounted ConfigMap.
     var reference: History.Subject?
-    /// If not nil, the goal must still hold at the lab's end, unless a step with one of these numbers has failed.
+    /// If not nil, the goal must still hold at the lab's end, unless one of the steps with these numbers has failed.
     var excusingSteps: [Int]?
 
     /// How many seconds a recorded lab waits for a `wait until` goal.
@@ -134,7 +134,7 @@ extension Sequence where Element: Equatable {
 }
 
 extension [DraftGoal] {
-    /// These goals with the tests last, and without those that another goal implies.
+    /// The goals without duplicates and without those that another goal implies. Tests come last.
     var withoutRedundant: [DraftGoal] {
         var kept: [DraftGoal] = []
         for goal in self where !kept.contains(where: { $0.rule == goal.rule }) {

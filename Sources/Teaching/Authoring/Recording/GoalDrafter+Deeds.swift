@@ -28,8 +28,8 @@ extension GoalDrafter {
         DraftGoal(rule: .fact("did " + effect), name: texts.either(english, chinese))
     }
 
-    /// Returns the request of the command at `place` if the API server has refused it. Status 409
-    /// or 422 counts only in the step's last command, because earlier it is probably an accident.
+    /// Returns the last request of the command at `place` if the API server has refused that request. Status 409 or 422
+    /// is a refusal only in the step's last command. In an earlier command, it is probably an accident.
     func refusal(at place: Int) -> Effect.Request? {
         guard commands[place].hasFailed, let request = commands[place].requests.last else {
             return nil
@@ -118,8 +118,8 @@ extension GoalDrafter {
             "Run \(words)", "执行 \(words)")
     }
 
-    /// Returns the goal to read what `request` has read. If the teacher has picked a field with
-    /// JSONPath, the learner must find that field's value.
+    /// Returns a goal that requires the learner to make the same read as `request`. If the teacher
+    /// has picked a field with JSONPath, the learner must find that field's value.
     private func look(_ request: Effect.Request, by command: RecordedCommand) -> DraftGoal {
         let name = command.addresses.pattern(ofPod: request.name)
         let target = request.resource + (name.isEmpty ? "" : "/" + name)

@@ -6,10 +6,10 @@ import Session
 import Simulation
 import Transcript
 
-/// A command with which the teacher has shown that a step works, and the ways to prepare a test for it.
+/// A command with which the teacher has shown that a step works, and the possible preparations for its test.
 struct DraftDemonstration {
     var demonstration: Demonstration
-    /// The lists of commands to type first. The second list also repeats the earlier steps' demonstrations.
+    /// Alternative lists of commands to run before the test. The second list also repeats earlier demonstrations.
     let preparations: [[[String]]]
     /// Whether the command tests something even if no word of its output is compared.
     let testsWithoutOutput: Bool
@@ -17,15 +17,15 @@ struct DraftDemonstration {
 
 /// Turns the commands after a step's work into tests.
 extension GoalDrafter {
-    /// The lines that kubectl and curl add to what a program in a pod prints.
+    /// Matches the lines that kubectl and curl add to the output of a program in a pod.
     private static var noise: Regex<Substring> {
         /^(?:pod ".*" deleted|pod \S+ terminated|If you don't see|All commands and output|Defaulted container|Found \d+ pods|Warning:|warning:|command terminated|\s*% Total|\s*Dload|.*--:--)/
     }
-    /// What differs between clusters and runs: addresses, times, ages and identifiers.
+    /// Matches the values that differ between clusters and runs: addresses, times, ages and identifiers.
     private static var varying: Regex<Substring> {
         /\b(?:\d+(?:\.\d+){3}(?::\d+)?|\d{4}[-\/]\d\d[-\/]\d\d\S*|\d\d:\d\d:\d\d\S*|(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)\b.*\d{4}|[0-9a-f]{8}-[0-9a-f-]{27})/
     }
-    /// What a database answers to a command that stores something. Such a command shows no result.
+    /// Matches a database's reply to a command that stores data. Such a reply demonstrates no result.
     private static var acknowledgement: Regex<Substring> {
         /^(?:INSERT \d|UPDATE \d|DELETE \d|CREATE [A-Z]|OK$)/
     }
@@ -40,7 +40,7 @@ extension GoalDrafter {
         }
     }
 
-    /// The commands in earlier demonstrations that changed something. A learner may not have typed them.
+    /// The commands in earlier demonstrations that changed something. A learner might never type these commands.
     private var earlierActions: [RecordedCommand] {
         earlier.filter { $0.workCount > 0 }.flatMap { $0.commands.dropFirst($0.workCount) }.filter(
             \.hasChanged)
@@ -93,7 +93,7 @@ extension GoalDrafter {
         }
     }
 
-    /// The commands after the work that only list or describe objects.
+    /// The commands of the demonstration that only list or describe objects.
     var unansweredLooks: [String] {
         commands.indices.dropFirst(workCount).filter { place in
             let command = commands[place]
@@ -146,8 +146,8 @@ extension GoalDrafter {
 
     /// Returns the texts that the output of `command` must have on a learner's cluster.
     ///
-    /// A short output is required in full. In a long output, only words that also occur in a task or
-    /// in `preparation` are required. They come from the lines with the largest share of such words.
+    /// A short output is required in full. In a long output, only words that also occur in a task or in
+    /// `preparation` are required. Those words are taken from the lines in which their share is largest.
     private func shown(by command: RecordedCommand, after preparation: [RecordedCommand])
         -> [String]
     {

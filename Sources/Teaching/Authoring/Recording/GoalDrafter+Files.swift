@@ -2,15 +2,15 @@ import Encoding
 import Labs
 import Session
 
-/// Lists the mistakes in the files that a step saves on the master and that its task names. Other
-/// files, such as manifests, are not checked.
+/// Lists the mistakes in the files that a step saves on the master. Only files that the task names
+/// are checked, which leaves out files such as manifests.
 extension GoalDrafter {
     func taskNames(file path: String) -> Bool {
         path.parts(between: "/").last.map(task.hasPart) == true
     }
 
     /// If the teacher has saved the output of kubectl, the learner's file is compared with that
-    /// command's output on the learner's cluster. Any other file must only have some content.
+    /// command's output on the learner's cluster. Any other file only needs to be non-empty.
     var fileMistakes: [Mistake] {
         commands.flatMap(\.files).filter(taskNames(file:)).distinct.flatMap { path -> [Mistake] in
             func goal(_ test: String, _ english: String, _ chinese: String) -> DraftGoal {

@@ -45,7 +45,8 @@ extension GoalDrafter {
         DraftGoal(rule: .state(subject.state(.exists)), name: texts.about(subject, "exists", "存在"))
     }
 
-    /// Returns goals that a Service or PodDisruptionBudget selects the same workloads as the teacher's, by any labels.
+    /// Returns goals that require a Service or PodDisruptionBudget to select the same workloads as
+    /// the teacher's object. The learner may use any labels.
     private func selections(of subject: History.Subject, _ object: Value) -> [DraftGoal] {
         guard !subject.hasPods, let selector = LabelSelector(inSpecOf: object) else { return [] }
         return written.filter { workload in
@@ -68,7 +69,8 @@ extension GoalDrafter {
         func test(_ test: StateCondition.Test, _ name: String) -> DraftGoal {
             DraftGoal(rule: .state(subject.state(test).asTest()), name: name)
         }
-        /// Returns a test that `status.KEY` has the same value as for the teacher. `withCount` fills in the value.
+        /// Returns a test that `status.KEY` has the same value as on the teacher's cluster.
+        /// `withCount` fills in the value.
         func sameCount(_ key: String, _ english: String, _ chinese: String) -> DraftGoal {
             var goal = test(
                 .sets(Setting(["status": .object(Object([(key, 0)]))])),
@@ -129,7 +131,8 @@ extension GoalDrafter {
                     writes, sent: sent, typed: typed, task: task, written: written, in: cluster,
                     texts)?
                 .all ?? []
-            // If the task states none of an update's values, assume that the learner must find them, and require all.
+            // If the task states none of an update's values, assume that the learner must discover
+            // them, and require them all.
             if writes[0].old != nil, !mistakes.contains(where: { $0.mention == .value }) {
                 for index in mistakes.indices { mistakes[index].mention = .value }
             }

@@ -10,7 +10,7 @@ import Simulation
 extension GoalDrafter {
     private typealias Right = RoleGrant.Right
 
-    /// A few permissions that tell the built-in roles, such as `view` and `edit`, apart. These
+    /// Sample permissions that distinguish the built-in roles, such as `view` and `edit`. These
     /// roles have too many permissions to check them all.
     private static let samples = [
         Right(verbs: ["list"], resource: "pods"), Right(verbs: ["get"], resource: "secrets"),
@@ -113,8 +113,8 @@ extension GoalDrafter {
         }
     }
 
-    /// Returns the goal that `holder` has `right`. It is a `wait` rule, which is kept even if it held
-    /// before the step: a step that only removes one verb must still demand the other verbs.
+    /// Returns the goal that `holder` has `right`. The goal uses a `wait` rule, which is kept even if it held
+    /// before the step. As a result, a step that only removes one verb still requires the other verbs.
     private func allowance(of right: Right, for holder: RoleGrant.Holder, in grant: RoleGrant)
         -> DraftGoal
     {

@@ -28,7 +28,7 @@ struct GoalDrafter {
     /// The cluster as it is when the step ends.
     let session: LearnerSession
     let texts: Texts
-    /// The pods and Jobs that the teacher has started only to show something, in this step or an earlier one.
+    /// The pods and Jobs that the teacher has started only for a demonstration, in this step or an earlier one.
     private(set) var helpers: [History.Subject]
     /// The number of leading `commands` that make the step's changes (the work). The rest are the demonstration.
     private(set) var workCount = 0
@@ -55,8 +55,8 @@ struct GoalDrafter {
         written = (earlier.flatMap(\.subjects) + histories.map { $0[0].subject }).distinct
     }
 
-    /// The pods and Jobs that the step creates only for a demonstration. Such an object sends a
-    /// request at once, or is deleted again, or follows other work and is not mentioned in the task.
+    /// The pods and Jobs that the step creates only for a demonstration. An object qualifies if it sends a request at
+    /// once, if it is deleted again, or if the teacher creates it after other work and the task does not mention it.
     private var newHelpers: [History.Subject] {
         let writes = commands.flatMap(\.writes)
         return writes.indices.filter { place in

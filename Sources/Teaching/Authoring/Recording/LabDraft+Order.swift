@@ -20,7 +20,7 @@ extension LabDraft {
         let words = Wording(step.commands.flatMap(\.typed) + step.goals.flatMap(\.lines))
         let isShown = step.goals.contains { $0.demonstration != nil }
         func uses(_ subject: History.Subject) -> Bool {
-            // A change to the Deployment `web` does not use the Service `web`.
+            // A step that changes the Deployment `web` does not depend on the Service that is also called `web`.
             let isNamesake = step.subjects.contains {
                 $0.hasPods && $0.name == subject.name && $0 != subject
             }

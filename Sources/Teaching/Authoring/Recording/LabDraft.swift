@@ -18,14 +18,15 @@ struct LabDraft {
         var workCount = 0
         /// The objects that the work writes.
         var subjects: [History.Subject] = []
-        /// The pods and Jobs that this step and the earlier ones start only to show something.
+        /// The pods and Jobs that this step and the earlier steps start only for a demonstration.
         var helpers: [History.Subject] = []
         var goals: [DraftGoal] = []
         var demonstrations: [DraftDemonstration] = []
         /// The commands of the demonstration that have not become tests.
         var unjudged: [String] = []
         var mistakes: [Mistake] = []
-        /// Goals to repeat the teacher's actions. They are added if `goals` already hold before the step.
+        /// Goals that require the learner to repeat the teacher's actions. They are used if `goals`
+        /// already hold before the step.
         var deeds: [DraftGoal] = []
         /// The goals that stand in for the tests if a mistake in an earlier step makes the tests fail.
         var substitutes: [DraftGoal] = []

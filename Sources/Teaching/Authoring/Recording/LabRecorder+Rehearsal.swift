@@ -49,8 +49,9 @@ extension LabRecorder {
         }
     }
 
-    /// Runs a demonstration on copies of the cluster, and returns a test that requires the words that all runs
-    /// print. Returns nil if there is nothing to test, or if no run succeeds or fails as the teacher's did.
+    /// Runs a demonstration on copies of the cluster, and returns a test that requires the words
+    /// that all runs print. Returns nil if there is nothing to test, or if no run has the same
+    /// outcome (success or failure) as the teacher's run.
     private func test(for draft: DraftDemonstration, on console: SessionConsole) -> DraftGoal? {
         let original = draft.demonstration
         let blank = StateCondition(test: .gives(original))
@@ -131,7 +132,7 @@ extension LabRecorder {
 
     // MARK: - The order of the steps
 
-    /// Decides which goals must still hold at the lab's end. If a step's goals all hold too early, its
+    /// Decides which goals must still hold at the lab's end. If all goals of a step hold before the step, its
     /// `deeds` are added. A goal that holds before its step is removed, unless it is a `sets` goal.
     func settleOrder(of draft: inout LabDraft, seed: UInt64) throws(LabError) {
         let console = try console(seed)

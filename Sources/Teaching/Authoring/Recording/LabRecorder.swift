@@ -12,7 +12,7 @@ import Transcript
 /// 2. It types the solution with another seed, turns the demonstrations into tests, and drops each
 ///    goal that the solution does not reach.
 /// 3. It types the solution with each `Mistake`, and asks the teacher about those that pass (`MistakeReview`).
-/// 4. It types the solution again, to find the goals that last and those that hold too early.
+/// 4. It types the solution again, to find the goals that still hold at the end and those that hold too early.
 /// 5. `LessonWriter` writes the lab as Markdown.
 ///
 /// - Precondition: The process has a single thread, because each mistake is tried in a forked copy.
@@ -46,7 +46,7 @@ package struct LabRecorder {
         package var finding: Finding?
     }
 
-    /// How many times the solution is typed, apart from the mistakes.
+    /// How many times the solution is typed, not counting the runs that try mistakes.
     private static let replays = 3
 
     /// Makes a lab from the teacher's session.

@@ -51,7 +51,7 @@ struct MistakeReview {
         var refused: [Mistake] = []
         var rest: [Mistake] = []
         for var mistake in mistakes {
-            // Skip the omission if a value in this part is already required, which requires the part too.
+            // Skip the mistake of omitting a part if a goal already requires a value in that part.
             if mistake.isOmission, refused.contains(where: { $0.part == mistake.part }) { continue }
             let breaksLater = mistake.outcome == .breaksLaterSteps
             guard mistake.mention > .none || breaksLater else {

@@ -48,7 +48,7 @@ struct NetworkSurvey {
         var peers: [Connections.Peer]
         let ports: [Connections.Port]
         let areAllowed: Bool
-        /// Whether the ports are blocked although the same peers may connect on other ports.
+        /// Whether the group lists blocked ports between peers that may connect on other ports.
         let isAboutOtherPorts: Bool
 
         var connections: Connections {

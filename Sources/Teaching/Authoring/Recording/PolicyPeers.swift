@@ -107,9 +107,8 @@ struct PolicyPeers {
         }
     }
 
-    /// Returns a hypothetical pod with `labels`. For a pod in an unrelated namespace, this copies a
-    /// workload with those labels if there is one, so that the test uses the labels that the
-    /// learner gave it.
+    /// Returns a hypothetical pod with `labels`. In an unrelated namespace, the pod is a copy of the workload
+    /// with those labels, if there is one. The test then uses the labels that the learner gave that workload.
     private func pod(_ labels: [String: String], in home: Connections.Home) -> Connections.Peer {
         guard home == .newNamespace(labels: [:]), !labels.isEmpty,
             case .workload(let original)? =

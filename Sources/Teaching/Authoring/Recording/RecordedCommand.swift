@@ -79,7 +79,7 @@ struct RecordedCommand {
 
     var isRestart: Bool { record.ownEffects.contains { $0.subcommand == "rollout/restart" } }
 
-    /// Whether the command has acted as another user than the administrator.
+    /// Whether the command has acted as a user other than the administrator.
     var isOfOtherUser: Bool { requests.contains { $0.user != "kubernetes-admin" } }
 
     /// The command's requests to the API server that name a resource.
@@ -156,7 +156,8 @@ extension History.Write {
         }
     }
 
-    /// For an update, a `did change` condition on one set or removed field, such as `sets=spec.replicas=3`.
+    /// For an update, a `did change` condition on one field that the update sets or removes, such
+    /// as `sets=spec.replicas=3`.
     var change: String? {
         let changed = changedField
         let removed = ObjectField.writable(in: old as? Value).first {

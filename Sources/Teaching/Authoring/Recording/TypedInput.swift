@@ -6,7 +6,7 @@ import Simulation
 struct TypedInput {
     let instant: SimulatedInstant
     let terminal: String
-    /// Nil for Ctrl-D.
+    /// The typed line, or nil for Ctrl-D.
     let line: String?
     /// If the line has started an editor, the text that the teacher has saved in it.
     var editorText: [String]?
@@ -21,7 +21,7 @@ struct TypedInput {
                 inputs.append(Self(instant: instant, terminal: terminal, line: text))
             case .endOfFile: inputs.append(Self(instant: instant, terminal: terminal, line: nil))
             case .editor(let text?):
-                // The last line that was typed in this terminal has started the editor.
+                // The editor was started by the last line that was typed in this terminal.
                 guard let line = inputs.lastIndex(where: { $0.terminal == terminal }) else {
                     continue
                 }

@@ -2,7 +2,7 @@ import Encoding
 import Labs
 import Phrases
 
-/// A cell for feedback in the teacher's table. Kubarium's reasons stand in brackets, so that a
+/// A cell for feedback in the teacher's table. Kubarium writes its reasons in brackets, so that a
 /// later run can replace them and keep the teacher's words.
 ///
 /// ```
@@ -11,14 +11,14 @@ import Phrases
 /// ```
 /// Each lost step has a line of its own. The second cell is shared by several assignments, so each bracket names its *subject*.
 ///
-/// - Invariant: The brackets within reasons are balanced, so a learner's text cannot end them.
+/// - Invariant: Brackets within a reason are balanced, so a learner's text cannot close the enclosing bracket.
 struct FeedbackCell {
     private struct Part: Equatable {
         let text: String
         let isReasons: Bool
     }
 
-    /// Selects which of the reasons without a subject are replaced.
+    /// Selects which reasons are replaced among those that name no subject.
     enum Unnamed {
         case all
         /// The reasons that begin with the name of one of these labs.
@@ -88,7 +88,7 @@ struct FeedbackCell {
         if !reasons.isEmpty { parts.insert(new, at: place) }
     }
 
-    /// Removes "Not marked yet" with its reason, if it names `subject` or no subject.
+    /// Removes the note "Not marked yet" and its reason, if the note names `subject` or names no subject.
     mutating func removeNotMarkedYet(about subject: String?) {
         let openings = [subject, nil].flatMap { subject in
             Language.allCases.map { Self.opening(subject) + Texts($0).notMarkedYet }
@@ -106,7 +106,7 @@ struct FeedbackCell {
         opening(subject) + balanced(reasons) + "]"
     }
 
-    /// Returns `text`, with parentheses in place of its brackets if those are not balanced.
+    /// Returns `text` unchanged if its brackets are balanced. Otherwise replaces the brackets with parentheses.
     private static func balanced(_ text: String) -> String {
         let whole = "[" + text + "]"
         return end(ofBracket: whole[...]) == whole.endIndex

@@ -17,7 +17,7 @@ struct MarkColumns {
     let feedback: Int?
     /// Whether `feedback` may also hold the reasons for the marks of other assignments.
     let sharesFeedback: Bool
-    /// Tells the teacher about a column for a maximum or for feedback that is not used.
+    /// Messages that tell the teacher about unused columns for a maximum or for feedback.
     let notes: [String]
 
     /// The headings by which the grade column is recognized in a table that is not from Moodle.
@@ -26,7 +26,7 @@ struct MarkColumns {
     private static let feedbackWords = [
         "feedback", "retroalimentación", "commenti", "反馈", "评语", "フィードバック", "피드백", "отзыв",
     ]
-    /// The words of a heading that do not say which assignment the column is for.
+    /// The words in a heading that do not help to identify the column's assignment.
     private static let fillers = Set(
         gradeHeadings + ["comment", "comments", "for", "on", "mark", "points", "score", "total"])
 
@@ -69,7 +69,7 @@ struct MarkColumns {
         let unowned = forFeedback.filter { !others.contains(subjects[$0]) }
         let fitting = [exact, general, unowned].first { !$0.isEmpty } ?? []
         let next = fitting.first { $0 - 1 == mark }
-        // Do not guess if the heading has a number, as in "L2 feedback". It may be for another assignment.
+        // Do not guess if the heading has a number, as in "L2 feedback". The column may belong to another assignment.
         let isNumbered = exact.isEmpty && fitting.contains { words[$0].contains(where: \.isNumber) }
         let isRepeated = fitting.count > 1 && Set(fitting.map { words[$0] }).count == 1
         if isNumbered || fitting.count > 1 && !(isRepeated && next != nil) {
@@ -96,8 +96,8 @@ struct MarkColumns {
         return exact.isEmpty ? words.indices.filter { words[$0].hasPrefix(name + " (") } : exact
     }
 
-    /// Returns the heading that is like `title` but has the number of `lab`. For example, `Lab 3`
-    /// and lab 21 give `Lab 21`. Returns nil if `title` already has that number.
+    /// Returns the heading that equals `title` with its number replaced by the number of `lab`. For
+    /// example, `Lab 3` and lab 21 give `Lab 21`. Returns nil if `title` already has that number.
     static func heading(ofLab lab: String, like title: String, among titles: [String]) -> String? {
         let numbered: String = lab.splitOnce(".")?.1 ?? lab
         guard let number = Int(String(numbered.prefix(while: { $0.isNumber }))) else { return nil }

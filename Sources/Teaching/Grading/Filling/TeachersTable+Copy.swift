@@ -18,7 +18,7 @@ extension TeachersTable {
     /// A column of the copy that receives marks.
     private struct Destination {
         let index: Int
-        /// The lab whose points go there, or nil for the total of all labs.
+        /// The lab whose points the column receives, or nil if the column receives the total of all labs.
         let lab: Gradebook.Column?
         /// The column's name in the feedback. Nil if the feedback cell belongs only to this column.
         let subject: String?
@@ -113,7 +113,7 @@ extension TeachersTable {
         return layout
     }
 
-    /// Matches the heading that an exam's column gets, also with the number that Canvas appends.
+    /// Matches the heading of an exam's column, with or without the number that Canvas appends.
     private static var examTitle: Regex<Substring> { #/exam-[0-9a-f]+(?: \([0-9]+\))?/# }
 
     /// The name by which a shared feedback column refers to the column for the total.
@@ -179,8 +179,8 @@ extension TeachersTable {
         }
     }
 
-    /// Writes `mark` and its reasons. A cell with a higher mark or a text is not overwritten. Its
-    /// reasons are then replaced only if the new reasons deduct fewer points than the old ones.
+    /// Writes `mark` and its reasons. A cell that has a higher mark or a text is not overwritten. In that
+    /// case, the reasons are replaced only if the new reasons deduct fewer points than the old ones.
     private func enter(
         _ mark: String, of result: Gradebook.Row, at destination: Destination,
         into entry: inout Entry, _ layout: Layout
@@ -198,7 +198,7 @@ extension TeachersTable {
         if hadMark, Self.number(earlier) ?? .infinity > Self.number(mark) ?? 0 {
             entry.notes.append(
                 texts.keptCell(of: result.learner, layout.titles[index], earlier, despite: mark))
-            // If the teacher has raised the mark, the old reasons may still describe a worse file.
+            // If the teacher has raised the mark, the old reasons may describe an earlier, worse hand-in.
             let hasAllLabs = destination.lab != nil || result.points.values.allSatisfy { $0 != nil }
             // Skip a mark of 0, whose reason may reject the whole file without listing deductions.
             if hasAllLabs, Self.number(mark) != 0, feedback.lostPoints < entry.feedback.lostPoints {
@@ -262,7 +262,7 @@ extension TeachersTable {
 
     // MARK: - Notes
 
-    /// Returns a note for each counted file of `member` that says which row has received its points.
+    /// Returns one note for each file of `member` that earns points. The note says which row has received the points.
     private func countedFiles(of member: Roster.Member, in book: Gradebook) -> [String] {
         book.report.rows.compactMap { file in
             guard file.handIn.learner == member.label, let points = file.points else { return nil }
@@ -271,7 +271,7 @@ extension TeachersTable {
         }
     }
 
-    /// Says how the points were scaled, and how many learners have points in the copy `rows`.
+    /// Returns messages that say how the points were scaled, and how many learners have points in `rows`.
     private func summary(of rows: [[String]], _ book: Gradebook, _ layout: Layout) -> [String] {
         let count = roster.members.count { member in
             layout.destinations.contains { Self.number(rows[member.row.line - 1][$0.index]) != nil }

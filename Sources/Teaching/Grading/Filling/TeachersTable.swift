@@ -6,7 +6,7 @@ package import Labs
 ///
 /// **Invariants**
 /// 1. Only cells for points and feedback change.
-/// 2. A row gets no points if its learner has no hand-in that counts, or has one that needs a decision.
+/// 2. A row gets no points if its learner has no valid hand-in, or has one that awaits the teacher's decision.
 /// 3. A mark is never lowered, and a text such as Canvas's `EX` for an excused learner is not overwritten.
 /// 4. A new mark gets new reasons. If the old mark is kept, its reasons are replaced only for a better file.
 package struct TeachersTable {
@@ -24,7 +24,7 @@ package struct TeachersTable {
 
     /// - Parameters:
     ///   - column: The heading of the column for the total.
-    ///   - scales: Whether to scale the total to that column's maximum. By default it is scaled if there is one.
+    ///   - scales: Whether to scale the total to that column's maximum. If nil, scales if there is a maximum.
     /// - Throws: If the table cannot take points, or has no usable maximum to scale to.
     package init(_ text: String, column: String? = nil, scales: Bool? = nil, _ texts: Texts)
         throws(Roster.Failure)
@@ -65,7 +65,7 @@ package struct TeachersTable {
 
     var isFromMoodle: Bool { moodleWords != nil }
 
-    /// Whether the table is a download of Moodle or Canvas, into which the teacher uploads the copy.
+    /// Whether the table was downloaded from Moodle or Canvas, where the teacher will upload the filled copy.
     package var isFromPlatform: Bool { isFromMoodle || roster.isFromCanvas }
 
     private var moodleWords: MoodleWords? {
@@ -84,7 +84,7 @@ package struct TeachersTable {
 
     /// Whether the Moodle assignment is graded with words, such as "pass" and "fail", instead of
     /// points. In place of the maximum, the worksheet then lists these words. They are separated by
-    /// line breaks, or by the three spaces that Moodle's download makes of a line break.
+    /// line breaks, or by three spaces, which replace a line break in Moodle's download.
     private var isGradedByScale: Bool {
         guard let mark = columns.mark, moodleWords?.grade == heading[mark].lowercased(),
             columns.maximum == nil, columns.feedback != mark + 1,

@@ -30,7 +30,7 @@ extension Texts {
 
     // MARK: - Late work
 
-    /// Says that `--fill` has replaced its earlier copy at `path`, which is now `entry` in the trash.
+    /// Says that `--fill` has replaced its earlier copy at `path`, and that the trash has the earlier copy as `entry`.
     package func replacedMarks(_ path: String, _ entry: String) -> String {
         Phrase(
             "\(path) had the marks of an earlier run; `kubarium restore \(entry)` brings them back. To add late hand-ins to those marks, give --fill that file, or a new download from Moodle or Canvas",

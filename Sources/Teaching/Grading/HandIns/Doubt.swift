@@ -22,8 +22,8 @@ enum Doubt: Hashable, Sendable {
     case sharedSeed([String])
     /// The proof contains the name of another learner. The value is that name.
     case otherName(String)
-    /// The file's name has this learner's Moodle number, but a different name, perhaps of a group.
-    /// The value is that name.
+    /// The file name combines this learner's Moodle number with a different name, perhaps a
+    /// group's. The value is that name.
     case otherUploader(String)
     case fitsNobody
     /// The platform hides the learner's name, and the class list does not have the file's number.

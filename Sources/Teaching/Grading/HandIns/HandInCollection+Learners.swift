@@ -97,7 +97,7 @@ extension HandInCollection {
         }
     }
 
-    /// Returns the different Moodle or Canvas user numbers in `handIns`. A number is left out if it
+    /// Returns the distinct Moodle or Canvas user numbers in `handIns`. A number is left out if it
     /// is the only one from its platform.
     private static func uploaders(of handIns: [ReceivedHandIn]) -> Set<Upload.Number> {
         let all = Set(handIns.compactMap(\.upload?.number))
@@ -111,8 +111,8 @@ extension ReceivedHandIn {
         ([learner] + spellings).contains { LearnerName.mayBeSame($0, name) }
     }
 
-    /// The name of the hand-in's lab, even if `--lab` did not select that lab. The file's name may
-    /// contain it next to the learner's name.
+    /// The name of the hand-in's lab, even if `--lab` did not select that lab. The file name may
+    /// contain the lab's name next to the learner's name.
     fileprivate var writtenLab: String? { lab ?? label.labs.first }
 
     fileprivate mutating func assign(among learners: Set<String>, _ texts: Texts) {
@@ -169,8 +169,8 @@ extension ReceivedHandIn {
         }
     }
 
-    /// Records that the hand-in's learner is unknown. If `learner` is a name on the class list, it
-    /// gets a suffix, so that the points cannot go to that learner.
+    /// Records that the hand-in's learner is unknown. If `learner` is a name on the class list, a
+    /// suffix is appended to the name, so that the points cannot go to that learner.
     fileprivate mutating func leaveUnassigned(
         _ doubt: Doubt, candidates: [String], _ roster: Roster
     ) {

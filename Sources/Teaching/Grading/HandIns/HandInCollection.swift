@@ -91,7 +91,7 @@ package struct HandInCollection {
         do { return try file.texts().map { .success($0) } } catch { return [.failure(error)] }
     }
 
-    /// The sorted names of the exams for which a task was handed in.
+    /// The sorted names of the exams for which at least one task was handed in.
     package var exams: [String] { Set(all.compactMap(\.examTask?.examName)).sorted() }
 
     /// Requires that all files belong to one lab or exam, so that a total does not include labs that were not assigned.

@@ -24,7 +24,7 @@ package struct HandInFile: Sendable, Hashable {
 
     /// The greatest depth of subfolders that is searched for files.
     private static let mostDepth = 5
-    /// The most bytes that one run of `grade` unpacks from all zip archives together.
+    /// The maximum number of bytes that one run of `grade` unpacks from all zip archives together.
     private static let mostUnpackedBytes = 512 << 20
 
     /// The hidden file in which a class server stores its class word, from which the server derives
@@ -47,7 +47,7 @@ package struct HandInFile: Sendable, Hashable {
         try HandInText.texts(in: bytes(), named: path)
     }
 
-    /// Whether the learner has written below the file's proof.
+    /// Whether the learner has added text below the proof in the file.
     var hasAddedLines: Bool { HandInText.hasAddedLines((try? bytes()) ?? []) }
 
     private func bytes() throws(HandInText.Refusal) -> [UInt8] {

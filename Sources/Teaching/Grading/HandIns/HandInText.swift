@@ -59,7 +59,7 @@ package enum HandInText {
         return [text]
     }
 
-    /// Whether `bytes` are a file of `submit` in which the learner has written below the proof.
+    /// Whether `bytes` are a file that `submit` wrote and to which the learner has added text below the proof.
     static func hasAddedLines(_ bytes: [UInt8]) -> Bool {
         guard let text = TextFile.decode(bytes), let proof = proofs(in: text).last else {
             return false

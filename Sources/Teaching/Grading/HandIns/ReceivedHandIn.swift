@@ -17,7 +17,7 @@ package struct ReceivedHandIn: Sendable {
     var label = HandInLabel()
     /// The day on which the file was last changed.
     var day = ""
-    /// Whether the learner has written below the file's proof.
+    /// Whether the learner has added text below the proof in the file.
     var hasAddedLines = false
     /// What Moodle or Canvas has added to the file's name. Nil if the file comes from neither.
     var upload: Upload?

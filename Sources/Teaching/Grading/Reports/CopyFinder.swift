@@ -2,10 +2,9 @@ package import Labs
 
 /// Finds hand-ins that are copies of one another.
 ///
-/// It compares marks (`CopyMark`): details that the lab does not ask for, such as a failed command
-/// or an output that depends on timing. Two hand-ins are copies if they share at least
-/// `leastShared` marks, and at least `leastShare` percent of the marks of the hand-in that has
-/// fewer.
+/// It compares marks (`CopyMark`): details that the lab does not ask for, such as a failed command or an
+/// output that depends on timing. Two hand-ins are copies if they share at least `leastShared` marks, and
+/// these make up at least `leastShare` percent of the smaller set of marks.
 ///
 /// - An extra command counts as a quarter of a mark, and a uid from another learner's cluster as
 ///   two.

@@ -15,7 +15,7 @@ package struct GradeReport: Sendable {
         package var verdict: Verdict
         /// The learners whose hand-ins are so similar to this one that either may be a copy.
         package var copies: [Copy] = []
-        /// Whether a hand-in in `copies` contains this learner's name instead of its own learner's name.
+        /// Whether one of the hand-ins in `copies` contains this learner's name instead of the name of its owner.
         var isNamedInCopy = false
         /// The learners whose grade could rise if the teacher accepted or repaired this hand-in.
         var waitingLearners: [String] = []
@@ -61,7 +61,7 @@ package struct GradeReport: Sendable {
         package var percent: Int
     }
 
-    /// Whether there is at least one hand-in, and every hand-in has passed and has points that count.
+    /// Whether there is at least one hand-in, and every hand-in has passed and has been awarded its points.
     package var hasPassed: Bool {
         !rows.isEmpty && rows.allSatisfy { $0.verdict.outcome == .passed && $0.points != nil }
     }
@@ -73,7 +73,7 @@ package struct GradeReport: Sendable {
         }
     }
 
-    /// Finds the hand-ins of one lab, by different learners, that are copies of one another.
+    /// Finds hand-ins that different learners have made for the same lab and that are copies of one another.
     ///
     /// - Parameter seedsDiffer: Whether each learner has a different seed, so that a shared uid indicates a copy.
     mutating func findCopies(seedsDiffer: Bool) {

@@ -139,8 +139,8 @@ package struct Gradebook {
         return row
     }
 
-    /// Returns the reasons for the lost points in one column, given the `files` that count there:
-    /// one for a lab, or one for each task of an exam that the learner has worked on.
+    /// Returns the reasons for the lost points in one column. `files` are the hand-ins that supply the
+    /// column's points: one for a lab, or one for each exam task that the learner has worked on.
     private static func reasons(for files: [GradeReport.Row], _ texts: Texts) -> [String] {
         guard let count = files.first?.handIn.examTask?.count else {
             return files.flatMap { $0.feedback(texts) }

@@ -3,9 +3,9 @@ package struct Score: Codable, Equatable, Sendable, CustomStringConvertible {
     package let points: Int
     /// The points of the whole lab.
     package let most: Int
-    /// The steps that are done.
+    /// The number of finished steps.
     package let steps: Int
-    /// The questions that were answered right.
+    /// The number of questions that were answered correctly.
     package let understood: Int
 
     package init(points: Int, most: Int, steps: Int, understood: Int = 0) {
@@ -17,7 +17,7 @@ package struct Score: Codable, Equatable, Sendable, CustomStringConvertible {
 
     package var description: String { "\(points) of \(most) points" }
 
-    /// More points win; with equal points, more steps do, and then more right answers.
+    /// Whether this score is better than `other`. Compares the points, then the steps, and then the correct answers.
     package func beats(_ other: Score) -> Bool {
         (points, steps, understood) > (other.points, other.steps, other.understood)
     }

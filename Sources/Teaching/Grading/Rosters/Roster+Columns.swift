@@ -27,7 +27,7 @@ extension Roster {
             "last name", "lastname", "surname", "family name", "姓", "nachname", "nom",
             "nom de famille",
         ]
-        /// The headings that only Moodle gives its first column.
+        /// The headings of the first column that are specific to Moodle.
         private static let moodleIdentifiers: Set = ["identifier", "标识", "标识符", "识别码"]
         private static let identifierNames = logins.union(moodleIdentifiers)
             .union(MoodleWords.all.map(\.identifier))

@@ -26,10 +26,10 @@ extension Roster {
 
     enum Owner {
         case learner(Member)
-        /// The file has this learner's Moodle number, but another name.
+        /// The file name has this learner's Moodle number, but a different learner name.
         case numberWithOtherName(Member)
         case group([Member])
-        /// The file fits no learner, or several. `fitting` has the learners that it fits.
+        /// The file matches no learner, or several learners. `fitting` lists the matching learners.
         case unknown(fitting: [Member])
 
         init(_ fitting: [Member]) {

@@ -11,7 +11,7 @@ import Encoding
 package struct Roster: Sendable {
     /// The learners in the order of the list.
     let members: [Member]
-    /// The indices into `members`, by each normalized spelling of a name or id, such as `annlee`.
+    /// Maps each normalized spelling of a name or id, such as `annlee`, to indices into `members`.
     let indicesByKey: [String: [Int]]
     let table: CSVTable
     /// The row with the column titles. Nil if the list has none.
@@ -145,9 +145,8 @@ package struct Roster: Sendable {
         return members
     }
 
-    /// Appends an id to each name that occurs more than once, as in `Bo Ek (32)`. Rows that remain
-    /// equal count as one learner in a class list. In the teacher's table, they get their line
-    /// numbers instead.
+    /// Appends an id to each name that occurs more than once, as in `Bo Ek (32)`. If rows are still equal after that, a
+    /// class list treats them as one learner, and the teacher's table appends their line numbers instead.
     private static func withUniqueLabels(_ members: [Member], _ columns: Columns, _ use: Use)
         throws(Failure) -> [Member]
     {
@@ -180,8 +179,7 @@ package struct Roster: Sendable {
         return UInt64(digits.droppingSuffix(".0"))
     }
 
-    /// Throws if only the first of `rows` has no seed, because it is unclear whether that row is a
-    /// title or a learner.
+    /// Throws if the first of `rows` is the only row without a seed, because that row could be a title or a learner.
     private static func refuseTitle(_ rows: [CSVTable.Row]) throws(Failure) {
         guard let first = rows.first, rows.count > 2, first[1].isEmpty,
             rows.dropFirst().allSatisfy({ !$0[1].isEmpty })

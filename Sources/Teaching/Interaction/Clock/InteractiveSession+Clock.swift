@@ -3,7 +3,7 @@ import Labs
 import Session
 import Simulation
 
-/// The state of the command that runs in the terminal in front.
+/// The state of the command that is running in the active terminal.
 struct RunningCommand {
     let start: SimulatedInstant
     var offer: WaitOffer
@@ -16,14 +16,14 @@ struct RunningCommand {
 
 /// Advances the cluster's clock according to the pace.
 extension InteractiveSession {
-    /// Whether time passes between commands. It also does at the instant pace while an outside client is connected,
-    /// because that client waits in real time.
+    /// Whether time passes between commands. This is true even at the instant pace while an outside
+    /// client is connected, because that client waits in real time.
     var followsWall: Bool {
         session.control.effectivePace == .real
             || session.control.effectivePace == .instant && labSession.hasClients
     }
 
-    /// Lets the cluster's clock run on from where it stands.
+    /// Resumes the cluster's clock from its current time.
     func startClock() {
         pacer.wake()
         pacer.restart(at: session.simulation.now)
@@ -34,9 +34,9 @@ extension InteractiveSession {
         if labSession.hasClients { pacer.wake() }
     }
 
-    /// Runs the cluster for one slice of real time at most.
+    /// Runs the cluster for at most one slice of real time.
     func runCluster() {
-        // Real time counts from now if the cluster is ahead of it, as after `skip`, or has stood still for a hunt.
+        // Restart the pacer if the cluster is ahead of real time, as after `skip`, or was stopped during a hunt.
         let now = session.simulation.now
         if session.takeHasHunted() || !followsWall || now > pacer.now { pacer.restart(at: now) }
         wantsImmediateTick = false
@@ -46,7 +46,7 @@ extension InteractiveSession {
             } else if followsWall {
                 followWall(to: max(pacer.now, session.control.skipsUntil ?? now)) { false }
             }
-            // Finish the instant here, because a program may start an editor in it.
+            // Run the remaining work of the current instant here, because that work may open an editor.
             let simulation = session.simulation
             simulation.advance(to: simulation.now) { simulation.isTimeHeld }
         }
@@ -91,7 +91,7 @@ extension InteractiveSession {
         }
     }
 
-    /// Forgets the command in front, and removes its status line.
+    /// Forgets the active terminal's command, and removes the command's status line.
     func endCommand() {
         if command.take() != nil { host.eraseStatus() }
     }
@@ -108,8 +108,8 @@ extension InteractiveSession {
         host.say(texts.promptIsHeld)
     }
 
-    /// What the command in front waits for, if Enter may skip that wait. Enter may skip only at the
-    /// real pace, without outside clients or a real cluster.
+    /// What the active terminal's command is waiting for, or nil if Enter may not skip that wait. Skipping is
+    /// allowed only at the real pace, and only without outside clients or a real cluster.
     private var skippableWait: Wait? {
         guard session.control.effectivePace == .real, session.control.skipsUntil == nil,
             pacer.speed > 0, !labSession.isOnRealCluster, !labSession.hasClients

@@ -1,7 +1,7 @@
 import Labs
 import Simulation
 
-/// A bar for a jump of the cluster's clock that takes more than a moment: `clock advance 19h`.
+/// A progress bar for a clock jump that takes noticeable real time, such as `clock advance 19h`.
 ///
 /// ```
 /// ## [########............] 42 %; Ctrl-C stops here

@@ -1,9 +1,9 @@
 import Simulation
 
-/// Maps the clock on the wall onto the cluster's clock: both run from a common start.
+/// Converts real time to the cluster's time, measuring both from a common starting point.
 ///
-/// After `Defaults.restAfter` without input the cluster's clock rests until the next input. Every minute of a
-/// session has to be replayed when it is continued or graded, and a night would take too long.
+/// After `Defaults.restAfter` without input, the cluster's clock pauses until the next input. Continuing or
+/// grading a session replays every minute of it, and replaying an idle night would take too long.
 struct Pacer {
     private let wallClock: () -> ContinuousClock.Instant
     private var wallStart: ContinuousClock.Instant
@@ -32,7 +32,7 @@ struct Pacer {
 
     var isResting: Bool { lastInput.duration(to: wallClock()) >= Defaults.restAfter }
 
-    /// Starts again at `instant`: the cluster's clock has jumped, or stood still.
+    /// Makes `instant` the new starting point. Call this after the cluster's clock has jumped or has been stopped.
     mutating func restart(at instant: SimulatedInstant) {
         wallStart = wallClock()
         start = instant

@@ -6,13 +6,13 @@ import Session
 import Simulation
 import Userland
 
-/// What a command that shows nothing is waiting for.
+/// The event for which a silent command is waiting.
 enum Wait: Equatable {
-    /// A container of a deleted pod has not ended on SIGTERM. Unit: seconds.
+    /// A container of a deleted pod is still running after SIGTERM. The value is the grace period in seconds.
     case gracePeriod(Int)
     case deletion, rollout, condition, quorum, kubeadm
     case sleep(String, script: String?)
-    /// This program has sent something over the network.
+    /// The named program has sent something over the network, and is waiting for the answer.
     case answer(String)
     case unknown
 
@@ -25,7 +25,7 @@ enum Wait: Equatable {
 
     /// Determines the wait from the argument lists of the foreground programs, parents before their children.
     ///
-    /// Returns nil if one of them is meant to run until Ctrl-C, as `kubectl get -w` is.
+    /// Returns nil if one of the programs is meant to run until Ctrl-C, as `kubectl get -w` is.
     init?(commands: [[String]], _ facts: Facts) {
         let commands = commands.flatMap(Self.withRemoteCommand).filter { !$0.isEmpty }
         if commands.contains(where: Self.isEndless) { return nil }
@@ -36,7 +36,7 @@ enum Wait: Equatable {
             ?? .unknown
     }
 
-    /// `words`, and the command that `kubectl exec` or `ssh` runs for them elsewhere.
+    /// Returns `words`, followed by the remote command if `words` are a call of `kubectl exec` or `ssh`.
     private static func withRemoteCommand(_ words: [String]) -> [[String]] {
         let remote =
             switch words.first.map(Path.name) {
@@ -99,7 +99,7 @@ enum Wait: Equatable {
 }
 
 extension Wait {
-    /// The wait of the command that runs at `terminal`. Looking takes none of the cluster's time.
+    /// Determines what the command at `terminal` is waiting for, without advancing the cluster's clock.
     init?(at terminal: SessionTerminal, in cluster: Cluster) {
         guard let shell = terminal.shell?.process else { return nil }
         let table = shell.machine.processes
@@ -118,7 +118,7 @@ extension Wait.Facts {
     fileprivate init(_ reader: ClusterReader) {
         hasQuorum = EtcdSides(reader.cluster)?.hasQuorum ?? true
         lingering = reader.items(.pod).compactMap { pod in
-            // Only a kubelet sends the signal, and only after the container's preStop hook.
+            // SIGTERM is sent only by a running kubelet, and only after the container's preStop hook.
             guard let grace = pod.metadata.value["deletionGracePeriodSeconds"].int,
                 reader.cluster.node(pod.spec.text("nodeName"))?.isKubeletRunning == true,
                 pod.containers.contains(where: {

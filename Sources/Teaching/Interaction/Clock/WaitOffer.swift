@@ -10,19 +10,19 @@ import Simulation
 ///    ▲                                    │ output             │ output, or Defaults.longestSkip
 ///    └────────────────────────────────────┴────────────────────┘
 /// ```
-/// The next output replaces the line, and the Enter is neither shown nor recorded. So a copy of the screen and a proof
-/// are the same as if the learner had waited. Create one for each command.
+/// The next output replaces the offer, and the Enter is neither shown nor recorded. A copy of the screen and
+/// a proof therefore look as if the learner had waited. Create one instance for each command.
 struct WaitOffer {
     private let host: InteractiveHost
     private let texts: Texts
     private var silentSince: SimulatedInstant
     private var outputCount: Int
     private let firstOutputCount: Int
-    /// When the command was last examined, and its wait then.
+    /// When the command was last examined, and what it was waiting for at that time.
     private var lastLook: (instant: SimulatedInstant, wait: Wait?)?
     private var offered: Wait?
     private var isWithdrawnForGood = false
-    /// Until when the cluster is to run at full speed.
+    /// The time until which the cluster runs at full speed.
     private(set) var skipsUntil: SimulatedInstant?
 
     init(at now: SimulatedInstant, on host: InteractiveHost, _ texts: Texts) {
@@ -36,7 +36,7 @@ struct WaitOffer {
     /// Whether a program has shown something since the last `update`.
     var hasNewOutput: Bool { host.outputCount != outputCount }
 
-    /// Whether an empty line belongs to this offer, and not to the shell.
+    /// Whether an empty line accepts this offer instead of going to the shell.
     var takesEnter: Bool { offered != nil }
 
     /// Makes, renews or ends the offer. `find` returns the wait, or nil if the wait must not be skipped.
@@ -46,7 +46,7 @@ struct WaitOffer {
             outputCount = host.outputCount
             silentSince = now
         }
-        // The line would overwrite output that has not ended its row.
+        // Make no offer while the last output lacks a newline, because the offer would overwrite that row.
         guard skipsUntil == nil, !isWithdrawnForGood,
             silentSince.duration(to: now) >= Defaults.silentCommand,
             outputCount == firstOutputCount || host.hasEndedLine
@@ -69,7 +69,7 @@ struct WaitOffer {
     }
 
     private mutating func show(_ wait: Wait) {
-        // Another line of Kubarium's may have replaced the offer.
+        // Show an unchanged offer again if another message from Kubarium has replaced it.
         guard wait != offered || !host.isReadAloud && !host.hasStatus else { return }
         offered = wait
         let key = "  " + texts.enterSkipsWait
@@ -79,7 +79,7 @@ struct WaitOffer {
         host.showStatus(host.appearance.paint(Texts.mark + sentence + key))
     }
 
-    /// Takes the line off the screen, and ends a skip.
+    /// Removes the offer from the screen, and stops skipping.
     private mutating func withdraw() {
         if offered.take() != nil { host.eraseStatus() }
         skipsUntil = nil

@@ -3,7 +3,7 @@ import Userland
 
 /// Completes the word at the cursor, using the syntax of the foreground shell and of kubectl.
 ///
-/// It is pure: what it knows of files, programs and the cluster comes from a `CompletionContext`.
+/// The completer has no side effects, and learns about files, programs and the cluster from a `CompletionContext`.
 ///
 /// Tab does not complete `-l` selectors, JSONPaths or URLs, and offers object names
 /// regardless of the current user's permissions.
@@ -12,7 +12,7 @@ package struct Completer {
 
     package init(_ context: any CompletionContext) { self.context = context }
 
-    /// The candidates for the word at `cursor`, which counts bytes of `line`.
+    /// Returns the candidates for the word at `cursor`, which is a byte offset into `line`.
     package func complete(_ line: String, cursor: Int) -> Completion {
         let typed = TypedWords(line, cursor: cursor)
         let partial = typed.partial
@@ -35,7 +35,7 @@ package struct Completer {
 
     // MARK: - What may stand here
 
-    /// `$NA│` and `${NA│`; nil if no variable is being typed.
+    /// Completes a variable name, as in `$NA│` or `${NA│`. Returns nil if no variable is being typed.
     private func variables(_ typed: TypedWords) -> [String]? {
         guard typed.quote != "'", let dollar = typed.partial.lastIndex(of: "$") else { return nil }
         let head = typed.partial[..<dollar]
@@ -106,7 +106,7 @@ package struct Completer {
 
     // MARK: - Files
 
-    /// Returns the files and folders that begin with `partial`. In `name=pa│`, only the part after `=` counts.
+    /// Returns the files and folders that begin with `partial`. In `name=pa│`, only the part after `=` is used.
     private func files(_ partial: String, onlyFolders: Bool = false) -> [String] {
         let sign = partial.lastIndex(of: "=").map { partial.index(after: $0) }
         let typed = partial[(sign ?? partial.startIndex)...]

@@ -1,8 +1,8 @@
 /// The possible completions of the word at the cursor.
 package struct Completion: Hashable, Sendable {
-    /// Where the word begins that a candidate would replace. Unit: bytes of the line.
+    /// The byte offset in the line of the word that a candidate would replace.
     package var start: Int
-    /// Whole words, sorted, each once.
+    /// The possible whole words, sorted and without duplicates.
     package var candidates: [String]
 
     package init(start: Int, candidates: [String]) {
@@ -10,7 +10,7 @@ package struct Completion: Hashable, Sendable {
         self.candidates = candidates
     }
 
-    /// What all candidates begin with.
+    /// The longest prefix that all candidates share.
     package var commonPrefix: String {
         guard var prefix = candidates.first else { return "" }
         for candidate in candidates {
@@ -19,7 +19,7 @@ package struct Completion: Hashable, Sendable {
         return prefix
     }
 
-    /// Whether the only candidate ends the word, so that a blank may follow.
+    /// Whether there is exactly one candidate and it finishes the word, so that a space may follow.
     package var isComplete: Bool {
         guard candidates.count == 1, let last = candidates.first?.last else { return false }
         return !["/", "=", ","].contains(last)

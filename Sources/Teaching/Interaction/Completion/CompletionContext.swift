@@ -13,7 +13,7 @@ package protocol CompletionContext {
     var home: String { get }
     var workingDirectory: String { get }
 
-    /// What is in a folder, sorted; nothing if it cannot be read.
+    /// Returns the sorted entries of `folder`, or an empty list if the folder cannot be read.
     func entries(of folder: String) -> [CompletionEntry]
 
     /// Returns the expansion of the shell alias `word`, or nil if `word` is not an alias.
@@ -23,7 +23,7 @@ package protocol CompletionContext {
     /// `pace real` for `clock`.
     func subcommands(of program: String) -> [String]
 
-    /// The cluster as kubectl sees it from here.
+    /// The cluster as kubectl sees it from the foreground shell.
     var kubectl: any KubectlCompletionSource { get }
 }
 

@@ -20,7 +20,7 @@ package struct SessionCompletion: CompletionContext {
     private let shell: ShellSession
     private let labs: [String]
 
-    /// Nil while no shell reads what is typed. `labs` are the numbers after `lab`.
+    /// Returns nil unless a shell is reading the input. `labs` are the completions to offer after `lab`.
     package init?(_ session: LearnerSession, terminal: SessionTerminal, labs: [String] = []) {
         guard let shell = terminal.shell, terminal.prompt?.isEmpty == false else { return nil }
         self.session = session
@@ -87,7 +87,7 @@ package struct SessionCompletion: CompletionContext {
         list.split(separator: ",").map(String.init)
     }
 
-    /// The words after `step`.
+    /// The completions to offer after `step`.
     private var moves: [String] {
         let race = session.control.race
         let due = race.setup?.freesOthers == true ? [] : race.dueComponents.map(\.name)
@@ -96,7 +96,7 @@ package struct SessionCompletion: CompletionContext {
             + ["--list", "--replay --safe"]
     }
 
-    /// The words after `race`.
+    /// The completions to offer after `race`.
     private var raceWords: [String] {
         ["--end", "--hint", "--list"]
             + session.cluster.actors.components.flatMap { name in
@@ -114,7 +114,7 @@ package struct SessionCompletion: CompletionContext {
     }
 }
 
-/// The cluster's objects by name, out of the API server's cache.
+/// Supplies the names of the cluster's objects from the API server's cache.
 private struct ClusterNames: KubectlCompletionSource {
     private let cluster: Cluster
     private let kubeconfig: KubeconfigNames

@@ -1,6 +1,6 @@
 import Userland
 
-/// The command that stands at the cursor of a line, cut into words.
+/// The command that contains the cursor, split into words.
 ///
 /// ```
 /// X=1 kubectl get po | grep "my po│ -A
@@ -8,15 +8,15 @@ import Userland
 ///                    before partial after
 /// ```
 struct TypedWords: Equatable {
-    /// The finished words before the cursor, from the command's name on.
+    /// The complete words before the cursor, starting with the command's name.
     private(set) var before: [String] = []
-    /// What is typed of the word at the cursor, without quotes and backslashes.
+    /// The part of the word at the cursor that has been typed so far, without quotes and backslashes.
     private(set) var partial = ""
-    /// Where that word begins. Unit: bytes of the line.
+    /// The byte offset in the line at which the word at the cursor begins.
     private(set) var start = 0
     /// The quote that is still open at the cursor.
     private(set) var quote: Character?
-    /// Whether a redirection wants a file here.
+    /// Whether the word at the cursor is the file name of a redirection.
     private(set) var isRedirection = false
     /// The words after the cursor, up to the command's end.
     private(set) var after: [String] = []
@@ -31,7 +31,7 @@ struct TypedWords: Equatable {
     init(_ line: String, cursor: Int) {
         let bytes = Array(line.utf8)
         let cursor = min(max(0, cursor), bytes.count)
-        // Inside an unfinished `$(`, only the inner command counts.
+        // Inside an unfinished `$(`, consider only the inner command.
         var offset = 0
         var head = ShellTokens(String(decoding: bytes[..<cursor], as: UTF8.self))
         while let innerStart = head.openCommandStart, offset + innerStart <= cursor {

@@ -7,7 +7,7 @@ package import Userland
 
 /// Opens and closes the editors and the pager, and passes keys to them.
 extension InteractiveHost {
-    /// Runs `body`, which advances the cluster. If an editor opens, the cluster stands still when `body` returns.
+    /// Runs `body`, which advances the cluster. If an editor opens, the cluster's clock is held when `body` returns.
     func allowingEditors(_ body: () -> Void) {
         mayOpenEditor = true
         body()
@@ -37,7 +37,7 @@ extension InteractiveHost {
         }
     }
 
-    /// Collects the output of programs for the pager from now on.
+    /// Starts collecting the output of programs for the pager.
     func beginPaging() { pagedOutput = pagedOutput ?? [] }
 
     /// Shows the output that was collected for the pager. Returns true if the pager has opened, because

@@ -2,20 +2,20 @@ import Phrases
 import Editors
 import Labs
 
-/// `less` at the prompt: a text, a screenful at a time.
+/// Implements `less` at the prompt, which shows a text one screen at a time.
 ///
-/// In the session `less` shows all at once, so that recordings and transcripts do not depend on
-/// anybody's window. The prompt holds back what is shown and pages it here.
+/// Inside the simulation, `less` prints the whole text at once, so that recordings and transcripts
+/// do not depend on the window size. The prompt collects that output and passes it to this pager.
 struct Pager {
     private let text: [Substring]
     private let texts: Texts
-    /// The text as rows of the present width.
+    /// The text, wrapped to the current width.
     private var rows: [String] = []
     private var columns = 0
     private var height = 1
     private var top = 0
     private var pattern = ""
-    /// The pattern while it is typed.
+    /// The search pattern that the learner is typing; nil if no pattern is being typed.
     private var typed: String?
     private var note: String?
 
@@ -27,7 +27,7 @@ struct Pager {
         note = texts.pagerKeys
     }
 
-    /// Folds the lines for a window; the last row is the pager's own.
+    /// Wraps the lines to fit `size`. The last row of the screen is reserved for the pager's status line.
     mutating func resize(_ size: ScreenSize) {
         height = max(1, size.rows - 1)
         guard size.columns != columns else { return }
@@ -36,7 +36,7 @@ struct Pager {
         move(to: top)
     }
 
-    /// Whether all can be seen at once.
+    /// Whether the whole text fits on one screen.
     var fits: Bool { rows.count <= height }
 
     var picture: Picture {
@@ -49,7 +49,7 @@ struct Pager {
             cursor: (height, TextWidth.columns(status.fitted(to: columns - 1))))
     }
 
-    /// Takes a key; false if the pager is to end.
+    /// Handles a key press. Returns false if the pager must close.
     mutating func press(_ key: Key) -> Bool {
         if typed != nil {
             type(key)
@@ -91,7 +91,8 @@ struct Pager {
         }
     }
 
-    /// Goes to the next row that has the pattern; capital letters matter only if it has some.
+    /// Moves to the next row that contains the pattern. The search ignores case unless the pattern
+    /// has a capital letter.
     private mutating func find(isForward: Bool) {
         guard !pattern.isEmpty else { return }
         let ignoresCase = pattern == pattern.lowercased()
@@ -105,7 +106,7 @@ struct Pager {
         move(to: found)
     }
 
-    /// What a screen can show of a line: tabs as blanks, no control characters.
+    /// Returns `line` with tabs expanded to spaces, and without control characters.
     private static func visible(_ line: Substring) -> String {
         var result = ""
         var column = 0

@@ -2,8 +2,7 @@ import Phrases
 import Editors
 import Labs
 
-/// An editor in nano's manner, for machines that have none: Ctrl-O saves, Ctrl-X leaves, and the last
-/// two lines say so.
+/// A nano-like editor for computers that have no editor. Ctrl-O saves and Ctrl-X exits, as the last two lines explain.
 ///
 /// ```
 ///   nano             dow.yaml *
@@ -16,7 +15,7 @@ import Labs
 struct SmallEditor {
     private var name: String
     private let firstName: String
-    /// Saves a file; false if that fails.
+    /// Saves a file, and returns whether saving succeeded.
     var write: (_ name: String, [UInt8]) -> Bool = { _, _ in true }
     private let texts: Texts
     private var buffer: TextBuffer
@@ -52,10 +51,10 @@ struct SmallEditor {
 
     // MARK: - Keys
 
-    /// Takes a key; false if the editor is to end.
+    /// Handles a key press. Returns false if the editor must close.
     mutating func press(_ key: Key) -> Bool {
         let before = exchange(&lastKey, with: key)
-        // A run of typed characters is one step of undo.
+        // Undo treats consecutive typed characters as one step.
         if key.character == nil || before?.character == nil { buffer.endStep() }
         if let question { return reply(key, to: question) }
         note = nil
@@ -141,7 +140,7 @@ struct SmallEditor {
         }
     }
 
-    /// False if the editor is to end.
+    /// Handles `key` as input for `question`. Returns false if the editor must close.
     private mutating func reply(_ key: Key, to question: Question) -> Bool {
         switch (question, key) {
         case (_, .control("c")), (_, .escape): self.question = nil

@@ -16,7 +16,7 @@ extension Texts {
             "\(program) 需要能绘制的屏幕，这里没有；请这样写文件：cat > 文件 <<'EOF'")[language]
     }
 
-    /// The last two lines of the screen.
+    /// The two lines at the bottom of the editor that list its keys.
     var editorKeys: [String] {
         [
             Phrase(
@@ -45,7 +45,7 @@ extension Texts {
             "离开前保存修改吗？Y：保存，N：不保存，^C：留下")[language]
     }
 
-    /// As in nano, Enter alone looks for the `last` text again.
+    /// Returns the search prompt. It shows `last`, because Enter alone repeats the last search, as in nano.
     func askFind(last: String) -> String {
         let offer = last.isEmpty ? "" : " [\(last)]"
         return Phrase("Find\(offer): ", "查找\(offer)：")[language]

@@ -17,9 +17,8 @@ import Transcript
 /// EOF
 /// [root@server4-master ~]$ kubectl delete^C      given up
 /// ```
-/// An ignored line is replaced by `##`, an empty message of Kubarium's, so that the other lines
-/// keep their numbers. Kubarium's messages are recognized only by that prefix, because their
-/// wording may change.
+/// Each ignored line becomes `##` (an empty Kubarium message), which preserves line numbers.
+/// Kubarium's messages are recognized only by that prefix, because their wording may change.
 struct ConsoleText {
     /// Why a text cannot be judged at all.
     struct Unreadable: Error {

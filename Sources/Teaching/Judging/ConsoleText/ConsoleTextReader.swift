@@ -8,16 +8,14 @@ import Tutor
 /// Replays the commands of a text that a learner has copied from a terminal, and finds the lines of
 /// the text that differ from the replay's output.
 ///
-/// The text does not say when each command was typed, and some outputs depend on that. So if the
-/// first replay differs, the reader replays the text with other pauses between the commands. The
-/// replay that finishes the most steps counts. The lab's goals are checked against the replay's
-/// output, never against the output in the text.
+/// The text does not say when each command was typed, and some outputs depend on that. So if the first replay differs,
+/// the reader replays the text with other pauses between the commands. The replay that finishes the most steps is used.
+/// The lab's goals are checked against the replay's output, never against the output in the text.
 struct ConsoleTextReader {
     let lab: Lab
     let workbench: LabWorkbench
 
-    /// The most replays that are spent on guessing again whether a command was wrapped over two
-    /// rows.
+    /// The maximum number of replays that try another guess about whether a command was wrapped over two rows.
     private static let mostRereadRows = 12
 
     /// - Parameter readings: The attempts that the text may show, the likeliest first.
@@ -91,7 +89,7 @@ struct ConsoleTextReader {
 }
 
 extension Retyping {
-    /// Details of the text that would show that another hand-in is a copy of it.
+    /// The details by which `grade` detects that another hand-in is a copy of this text.
     var marks: [CopyMark] {
         let ofCommands = text.commands.flatMap { command -> [CopyMark] in
             guard let reply = replies[command.line], let output = reply.outputs.first

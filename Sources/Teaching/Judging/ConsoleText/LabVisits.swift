@@ -22,7 +22,7 @@ struct LabVisits {
         var commands: [String] = []
     }
 
-    /// The most candidates that `attempts(at:)` returns. The judge needs one replay for each.
+    /// The maximum number of candidates that `attempts(at:)` returns. The judge needs one replay for each.
     private static let mostAttempts = 4
     /// Only this many visits at the end of a text are considered.
     private static let mostVisits = 100

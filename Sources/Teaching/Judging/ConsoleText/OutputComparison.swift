@@ -13,7 +13,7 @@ import Phrases
 /// ```
 /// **Invariants** of an output without mismatches, apart from what `TimeMask` hides:
 /// 1. Each line is a line of a replay, except for numbers on which the replays disagree.
-/// 2. A line that all replays have equally often is shown that often.
+/// 2. If a line occurs the same number of times in every replay, it occurs that many times in the output.
 /// 3. Lines keep their order if all replays have the same lines in the same order, and no job prints between them.
 struct OutputComparison {
     /// A line that the learner's text has changed, added or left out, compared with the replays.

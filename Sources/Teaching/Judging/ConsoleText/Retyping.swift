@@ -41,7 +41,8 @@ final class Retyping {
         "power", "race", "restart", "step", "trace", "why",
     ]
 
-    /// The signs of binary output: invalid UTF-8, and a zero byte as `cat -v` and `etcdctl -w fields` print it.
+    /// Texts that indicate binary output: the replacement for invalid UTF-8, and a zero byte as
+    /// `cat -v` and `etcdctl -w fields` print it.
     private static let binaryMarks = ["\u{fffd}", "^@", "\\x00"]
 
     let text: ConsoleText
@@ -63,8 +64,8 @@ final class Retyping {
     private var awaitedStep: Int?
     /// Whether the text has started a background job that prints to the terminal.
     private var hasJobs = false
-    /// The session that had finished the most steps when `undo` or `reset` discarded it. If the
-    /// learner never gets as far again, this session counts.
+    /// Among the sessions that `undo` or `reset` has discarded, the one with the most finished
+    /// steps. This session is judged if the learner never gets as far again.
     private var replaced: (core: TutorCore, replies: [Int: Reply], doneSteps: Int)?
 
     private var progress: LabProgress { core.progress }
@@ -107,7 +108,7 @@ final class Retyping {
 
     var doneSteps: Int { progress.receipts(of: lab).count }
 
-    /// Whether the replayed output of the command on `line` differs from the text.
+    /// Whether the command on `line` printed something different in the replay than in the learner's text.
     func differs(atCommand line: Int) -> Bool { replies[line]?.isAccepted == false }
 
     // MARK: - Commands
@@ -160,8 +161,8 @@ final class Retyping {
         reply.exitCode = result.exitCode
         reply.isAccepted = !isCompared(result, of: shown)
         reply.add(result.output)
-        // Accept the output only after the repetitions below. Even if the lab compares no outputs,
-        // its goals must see the output that the learner saw.
+        // Accept the output only after the repetitions below. Even in a lab that does not compare
+        // outputs, the goals must be checked against the output that the learner saw.
         defer { if !lab.comparesOutputs { reply.isAccepted = true } }
         guard pace.looksAgain, result.record.hasOnlyReadObjects else { return }
         for delay in TypingPace.delays where !reply.isAccepted {

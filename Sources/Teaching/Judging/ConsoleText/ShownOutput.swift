@@ -9,8 +9,7 @@ struct ShownOutput {
     struct Row {
         let number: Int
         let text: String
-        /// Whether this row may be the wrapped rest of a long message from Kubarium in the row
-        /// above.
+        /// Whether this row may be the continuation of a long Kubarium message that was wrapped in the row above.
         let mayContinueOwnLine: Bool
     }
 
@@ -76,7 +75,7 @@ struct ShownOutput {
         return expanded.withoutBlankEnd
     }
 
-    /// Returns `rows`, with the rows joined that a window of `width` columns has wrapped.
+    /// Returns `rows` after joining the rows that were wrapped by a window of `width` columns.
     ///
     /// A short row may have been wrapped too, because copying removes trailing spaces. Rows are
     /// therefore joined if the result is a line that a replay has printed.

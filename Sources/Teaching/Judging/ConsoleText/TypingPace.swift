@@ -11,7 +11,7 @@ struct TypingPace {
     /// read-only command. If false, it waits only before commands that may change something.
     var isPatient = false
 
-    /// Returns the pace of the first replay, at which `kubarium demo` also types. A person is
+    /// Returns the pace of the first replay, which is also the pace of `kubarium demo`. A person is
     /// usually slower, so the replay repeats read-only commands unless `demo` has printed `text`.
     static func first(for text: ConsoleText) -> TypingPace {
         TypingPace(pause: Session.Defaults.typingPause, looksAgain: !text.isDemonstration)

@@ -4,7 +4,7 @@ import Simulation
 
 /// What background jobs printed in terminals that the learner is not looking at.
 final class HiddenOutput: Sendable {
-    /// The most bytes that are kept for each terminal. Older output is dropped.
+    /// The maximum number of bytes that are kept for each terminal. Older output is dropped.
     private static let bytesMax = 16 << 10
     private let kept = Locked<[String: [UInt8]]>([:])
 

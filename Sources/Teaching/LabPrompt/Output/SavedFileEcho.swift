@@ -9,8 +9,8 @@ import Tutor
 final class SavedFileEcho: Sendable {
     private let next = Locked<(saved: [UInt8], shown: [LabSession.Shown])?>(nil)
 
-    /// The most lines for which the changes are counted. A longer file is printed in full, because
-    /// the comparison would take too long.
+    /// Changes are counted only in files with at most this many lines. A longer file is printed in
+    /// full, because the comparison would take too long.
     private static let maxLines = 3000
 
     /// Records that the editor has changed the file `name` from `old` to `saved`. Call this method

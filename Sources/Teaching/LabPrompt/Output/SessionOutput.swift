@@ -34,7 +34,7 @@ package final class SessionOutput {
 
     // MARK: - The terminals
 
-    /// Shows what the cluster's terminals print from now on.
+    /// Starts showing the output of the cluster's terminals.
     func attach() {
         for terminal in session.openTerminals { attach(terminal) }
         session.onTerminal = { [weak self] terminal in self?.attach(terminal) }
@@ -44,7 +44,7 @@ package final class SessionOutput {
         }
     }
 
-    /// Discards what the cluster's terminals print from now on.
+    /// Stops showing the output of the cluster's terminals. Later output is discarded.
     func detach() {
         hidden = HiddenOutput()
         for terminal in session.openTerminals { terminal.onShown { _ in } }

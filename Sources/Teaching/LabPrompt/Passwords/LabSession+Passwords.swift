@@ -9,7 +9,7 @@ import Tutor
 /// Replaces passwords in typed lines before the session gets them. The cluster, the recording and everything that is
 /// made from the recording see only the substitute, so a replay shows what the live session has shown.
 ///
-/// The first row that fits decides:
+/// The first matching row applies:
 ///
 /// | the password | the session gets |
 /// | --- | --- |
@@ -36,7 +36,7 @@ extension LabSession {
         return lines.dropFirst(start).joined(separator: "\n")
     }
 
-    /// Tells the learner once about each new substitute, as soon as a shell reads the terminal again.
+    /// Tells the learner once about each new substitute, as soon as the terminal is back at a shell prompt.
     func announceSubstitutes(at name: String) {
         guard session.existingTerminal(name)?.reader != .program else { return }
         let new = newSubstitutes.filter { output.isNew($0) }

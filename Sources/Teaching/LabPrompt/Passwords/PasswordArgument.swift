@@ -9,7 +9,7 @@ import Userland
 ///                       ─────────────────────── range
 /// ```
 struct PasswordArgument {
-    /// The word's place in the line. Unit: bytes.
+    /// The byte range of the word in the line.
     var range: Range<Int>
     /// The part of the word that comes before the password.
     var prefix = ""
@@ -19,8 +19,8 @@ struct PasswordArgument {
     /// database may check.
     var isForRegistry: Bool
 
-    /// Finds the passwords that `line` spells out. A variable or a command substitution is not a password.
-    /// Order: from left to right.
+    /// Returns the passwords that appear literally in `line`, from left to right. A variable or a
+    /// command substitution is not a password.
     static func all(in line: String) -> [Self] {
         let bytes = Array(line.utf8)
         let commands = Command.all(in: line)
@@ -109,7 +109,7 @@ private struct Command {
         "docker", "podman", "nerdctl", "buildah", "skopeo",
     ]
 
-    /// The options of a login whose value is not secret.
+    /// The options of a login command that take a value that is not secret.
     private static let loginOptions: Set<String> = [
         "-u", "--username", "--user", "--authfile", "--cert-dir", "--ca-file", "--cert-file",
         "--key-file",
@@ -186,7 +186,7 @@ private struct Command {
 
     private func has(_ word: String) -> Bool { words.contains { $0.text == word } }
 
-    /// The text that the command prints, if it is `echo` or `printf`.
+    /// The words that the command prints, if the command is `echo` or `printf`.
     var printedWords: [Word] {
         let operands = words.dropFirst().drop { ["-n", "-e", "-ne", "--"].contains($0.text) }
         switch words.first?.text {
@@ -207,7 +207,7 @@ private struct Command {
         let registryPrefix =
             registryPrefixes.first { text.hasPrefix($0) }
             ?? prefixOfCredentials(in: text, after: previous)
-        // A word with a space before the password is a quoted command.
+        // If a space precedes the password within the word, the word is a quoted command.
         guard
             let prefix = registryPrefix ?? Self.prefixOfAccountPassword(in: text, after: previous),
             !prefix.hasPart(" ")

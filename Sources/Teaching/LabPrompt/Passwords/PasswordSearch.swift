@@ -9,7 +9,7 @@ import Tutor
 
 /// Looks for a password in plain text, in the places that a reader of the proof can see anyway.
 ///
-/// A match counts only if no letter or digit touches it, so `same` is not found in `sesame`.
+/// A match must not be adjacent to a letter or digit, so `same` is not found in `sesame`.
 struct PasswordSearch {
     private let password: String
 

@@ -18,7 +18,8 @@ package import Tutor
 /// ## step tea done (1 of 1)
 /// ## The proof of this work: 5f70bf18
 /// ```
-/// The last line ends with a checksum of the lines above it, so that `submit` replaces no text that the learner has edited.
+/// The last line ends with a checksum of the lines above it, so that `submit` can avoid overwriting
+/// the learner's edits.
 ///
 /// The text is for a human reader. The points come from the proof, and `verify` only reports a line that was changed.
 package enum ConsoleTextFile {
@@ -26,7 +27,7 @@ package enum ConsoleTextFile {
     package static let head = RecordingText.consoleTextHead
     fileprivate static let proofHead = Texts.mark + "The proof of this work:"
 
-    /// Whether `submit` writes such a text, and not the proof alone, to a file with this name.
+    /// Whether `submit` writes a `ConsoleTextFile`, rather than just the proof, to a file with this name.
     package static func isWanted(forFile name: String) -> Bool {
         name.lowercased().hasSuffix(".txt")
     }
@@ -56,7 +57,7 @@ package enum ConsoleTextFile {
         return !stored.isEmpty && stored != checksum(of: screen(in: text))
     }
 
-    /// Ignores blanks and line ends, which an editor may change by itself.
+    /// Returns a checksum that ignores spaces and line ends, which an editor may change automatically.
     fileprivate static func checksum(of screen: String) -> String {
         String(Digest.sha256.hex(screen.utf8.filter { $0 > 32 }).prefix(8))
     }
@@ -115,7 +116,7 @@ package enum ConsoleTextFile {
 }
 
 extension HandIn {
-    /// What `submit` writes to `file`: a `ConsoleTextFile` if the name ends in `.txt`, and else the proof.
+    /// Returns the text that `submit` writes to `file`: a `ConsoleTextFile` for a `.txt` name, and otherwise the proof.
     package func contents(ofFile file: String, learner: String?, _ workbench: LabWorkbench)
         -> String
     {

@@ -39,8 +39,8 @@ extension LabSession {
             update(attempt, sealed: seal, to: lab)
         } else {
             sync.resume(remembering: attempt.mirror)
-            // Restore the saved files that the replay did not create. The recording includes the
-            // content of a previously restored file only if a command has read that file.
+            // Restore the saved files that the replay did not create. A file that was restored
+            // earlier is in the recording only if a command has read that file.
             putBack(
                 (attempt.files ?? [:]).filter { session.home.contents(of: $0.key) == nil },
                 of: attempt)

@@ -2,8 +2,8 @@ import Evidence
 import Labs
 import SavedWork
 
-/// Remembers the latest verdicts of a session's judge, so that `submit` does not replay the proof
-/// that the end of the lab has just judged.
+/// Caches the latest verdicts of a session's judge, so that `submit` does not replay a proof that
+/// was just judged at the end of the lab.
 final class VerdictMemory {
     private struct Work: Equatable {
         let text: String
@@ -21,7 +21,7 @@ final class VerdictMemory {
     private static let capacity = 4
     private var known: [(work: Work, verdict: Verdict)] = []
 
-    /// Returns a judge that asks `judge` only about work that has no remembered verdict.
+    /// Returns a judge that calls `judge` only if the cache has no verdict for the work.
     func consulting(_ judge: @escaping HandIn.Judge) -> HandIn.Judge {
         { text, lab in
             let work = Work(text, lab)

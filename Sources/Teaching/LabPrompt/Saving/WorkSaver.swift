@@ -26,7 +26,7 @@ final class WorkSaver {
         var file: SessionFile?
         /// Why the last write to the state folder failed.
         var storeProblem: String?
-        /// Why `file` could not be written the last time.
+        /// Why the last write to `file` failed.
         var fileProblem: String?
         /// The path of the fallback copy of the last proof, if that proof could not be written to
         /// the state folder.
@@ -290,7 +290,7 @@ final class WorkSaver {
         let isSolved = progress.book.points(of: lab) == lab.points
         let hints = progress.understanding?.hints ?? 0
         func note(in drills: inout [DrillHistory.Outcome]) {
-            // A drill that was solved once stays solved, also after `undo` or in another attempt.
+            // A drill that was solved once stays solved, even after `undo` or in another attempt.
             let wasSolved = drills.contains { $0.name == lab.name && $0.isSolved }
             drills =
                 drills.filter { $0.name != lab.name }

@@ -107,7 +107,8 @@ struct WorkspaceSync {
         }
     }
 
-    /// Copies the changes in the workspace folder to the master's home. `named` are the files that the next command names.
+    /// Copies the changes in the workspace folder to the master's home. `named` lists the files
+    /// that appear in the next command.
     func takeFilesIn(named: Set<String> = []) {
         giveFilesOut()
         withMirror { mirror in

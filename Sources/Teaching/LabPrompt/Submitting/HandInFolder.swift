@@ -5,14 +5,14 @@ import UserFiles
 
 /// The folder to which a `Submission` writes. A replaced or removed file goes to the trash.
 package enum HandInFolder {
-    /// The current folder of the learner's own shell. A name may be any path, also that of a device.
+    /// The current folder of the learner's own shell. A file name may be any path, including a device's path.
     case current
     /// A folder for `submit` at the prompt. A typed file name cannot refer to a path outside it.
     case workspace(Workspace)
     /// The browser's download folder. The browser saves the file, and never overwrites a file.
     case downloads
 
-    /// The largest file that can be a hand-in, including lines that a learner added. Unit: bytes.
+    /// The maximum size of a hand-in file in bytes, including lines that a learner has added.
     private static let mostBytes = 2 * Session.Defaults.proofBytes
 
     /// The path that messages show for the file `name`.
@@ -44,9 +44,9 @@ package enum HandInFolder {
         return earlier
     }
 
-    /// Writes the file `name`. Returns the number of its earlier content in the trash, if it had any.
+    /// Writes the file `name`. If this replaces earlier content, returns the number of that content's trash entry.
     ///
-    /// - Parameter cause: The command, for the trash's list.
+    /// - Parameter cause: The command that the trash lists as the cause.
     func write(_ text: String, to name: String, cause: String, _ texts: Texts) throws(LabError)
         -> String?
     {
@@ -63,7 +63,7 @@ package enum HandInFolder {
         return keeper.keptEntries
     }
 
-    /// Moves the file `name` to the trash. Returns its number there, or nil if it was not removed.
+    /// Moves the file `name` to the trash. Returns the number of the trash entry, or nil if the file was not removed.
     func remove(_ name: String, cause: String, _ texts: Texts) -> String? {
         guard let place = try? place(of: name, texts) else { return nil }
         var keeper = FileKeeper(cause: cause, trash: trash)
@@ -74,7 +74,7 @@ package enum HandInFolder {
         if case .workspace(let workspace) = self { workspace.trash } else { .standard }
     }
 
-    /// Nil for a device, a pipe or a download.
+    /// Returns the location of the file `name`, or nil for a device, a pipe or a download.
     private func place(of name: String, _ texts: Texts) throws(LabError) -> FilePlace? {
         switch self {
         case .downloads: return nil

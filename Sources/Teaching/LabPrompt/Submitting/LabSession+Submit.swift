@@ -5,8 +5,7 @@ import Session
 import Simulation
 import Tutor
 
-/// Implements the prompt's `submit`, and prepares the `Submission` for it and for the web page's
-/// download.
+/// Implements the prompt's `submit`, and prepares the `Submission` for that command and for the web page's download.
 extension LabSession {
     /// Carries out `submit [N] [FILE]`, with the options of `kubarium submit`.
     ///
@@ -135,8 +134,8 @@ extension LabSession {
 }
 
 extension Submission.Request {
-    /// Reads the options among the prompt's `arguments`. Returns them and the other words, or nil if
-    /// an option is unknown or lacks its value.
+    /// Parses the prompt's `arguments`. Returns the options and the remaining words, or nil if an
+    /// option is unknown or lacks its value.
     fileprivate static func parse(_ arguments: [String]) -> (Self, [String])? {
         var request = Self()
         var words: [String] = []

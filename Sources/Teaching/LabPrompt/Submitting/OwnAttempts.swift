@@ -21,7 +21,7 @@ struct OwnAttempts {
         self.owners = owners
         let ofOthers = owners.filter { submitter.differs(from: $0.value) }
         let rest = all.leavingOut(Set(ofOthers.keys))
-        // If only other names have work, the learner may have corrected a typo. Keep all attempts.
+        // If all work is under other names, keep all attempts, because the learner may have corrected a typo.
         guard !isChosen, !rest.proofs.isEmpty || !rest.openSessions.isEmpty else {
             attempts = all
             return

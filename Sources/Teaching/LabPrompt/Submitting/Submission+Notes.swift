@@ -6,13 +6,13 @@ import Tutor
 
 /// What `submit` says about the work that it has chosen.
 extension Submission {
-    /// The lines for a lab in which no step is done.
+    /// The message lines that `submit` shows if no step of the lab is finished.
     var noProofYet: [String] {
         [texts.noProofYet(word, doneSteps: store.book.doneSteps(of: lab))]
             + howToContinue(ifDone: 0, seed: nil)
     }
 
-    /// `command` with the option by which the learner has chosen an attempt or a seed.
+    /// `command`, followed by the option with which the learner has chosen an attempt or a seed.
     var commandWithChoice: String {
         command + (request.attempt.map { " --attempt \($0)" } ?? "")
             + (request.seed.map { " --seed \($0)" } ?? "")
@@ -41,7 +41,7 @@ extension Submission {
         if let files = try? workbench.recording(best.text).workspaceFiles, !files.isEmpty {
             notes.append(texts.holdsFiles(files))
         }
-        // A class's server assigns the seed, and grades with it.
+        // A class needs no note on the seed, because its server assigns the seed and grades with it.
         if isInClass || choice.alternative != nil { return notes }
         notes += conditions(of: best)
         let others = attempts.seeds(of: lab).filter {
@@ -56,7 +56,7 @@ extension Submission {
         return notes
     }
 
-    /// Says which name the file has, and how to change it. `learner` is that name.
+    /// Says that the file contains the name `learner`, and how to change that name.
     func nameNotes(on best: HandIn, signedBy learner: String?) -> [String] {
         // If `submit` has kept an existing file, `best` comes from that file and has no attempt.
         let hasStayed = best.attempt == nil
@@ -72,7 +72,7 @@ extension Submission {
     }
 
     /// Returns a message on how to hand in `other` instead of `kept`, if the two have a different
-    /// class word or name. Only the learner knows which one has the typo.
+    /// class word or name. Only the learner knows which of the two contains a typo.
     func offer(of other: HandIn, insteadOf kept: HandIn) -> String? {
         guard other.seed != kept.seed, let earlier = store.enrolment(with: kept.seed),
             let later = store.enrolment(with: other.seed)
@@ -92,7 +92,7 @@ extension Submission {
         return texts.takenForOther(learner, own, command: command)
     }
 
-    /// Says how to continue the learner's unfinished attempt, if it has finished at least `steps` steps.
+    /// Says how to continue the learner's unfinished attempt, if at least `steps` of its steps are finished.
     ///
     /// - Parameter seed: The seed that the attempt must have. Nil accepts any seed except a classmate's.
     private func howToContinue(ifDone steps: Int, seed: UInt64?) -> [String] {
@@ -103,7 +103,7 @@ extension Submission {
         guard lab.drill == nil, let number = attempts.unfinished(where: isOwn),
             let done = attempts.summary(of: number)?.steps, done >= steps
         else { return [] }
-        // The finished steps need not be the first ones.
+        // The finished steps are not necessarily the lab's first steps.
         let seal = attempts.openSessions.first { $0.attempt == number }?.seal
         guard let step = lab.step(at: seal?.openPlace(in: lab) ?? done) else { return [] }
         // `--continue` opens the latest attempt of any learner.
@@ -114,7 +114,7 @@ extension Submission {
         return [texts.leftOpen(step.label, of: lab, command: line)]
     }
 
-    /// Says how the teacher must grade `best` for it to count.
+    /// Says which options the teacher must use when grading, so that `best` earns its points.
     private func conditions(of best: HandIn) -> [String] {
         // An earlier version of the lab may have had another seed.
         let hasOtherSeed = best.seed != lab.seed && best.seed != Seal(in: best.text)?.labSeed

@@ -3,7 +3,7 @@ import SavedWork
 import Session
 import Tutor
 
-/// The lab's files from earlier hand-ins without a name, or with a wrong one.
+/// Handles the lab's earlier hand-in files that have no learner name or a wrong one.
 ///
 /// The default file name contains the learner's name, so a new hand-in does not replace those files.
 extension Submission {
@@ -46,14 +46,14 @@ extension Submission {
         return source?.handIn.additions ?? ""
     }
 
-    /// Returns notes that say that the lines `taken` were copied, and which files have other added lines.
+    /// Returns notes that report the copied lines (`taken`), and that name the files with other added lines.
     func notesOnAdditions(taken: String) -> [String] {
         let left = unnamedFiles.filter { !["", taken].contains($0.handIn.additions) }
         let notes = left.map { texts.additionsAreLeft(in: folder.path(of: $0.name)) }
         return taken.isEmpty ? notes : [texts.additionsStay] + notes
     }
 
-    /// Names each file without the learner's name that earns more than `best`.
+    /// Returns a note for each file that lacks the learner's name but earns more points than `best`.
     func notesOnBetterFiles(than best: HandIn) -> [String] {
         unnamedFiles.compactMap { other -> String? in
             guard let found = better(other.handIn, than: best) else { return nil }

@@ -8,8 +8,8 @@ package import Tutor
 /// `kubarium submit`, the prompt's `submit` and the page's download all call `run()`.
 ///
 /// **Invariants**
-/// 1. An existing file with more points is not replaced, unless the learner chooses an attempt or a
-///    seed, or only the new work has a class word.
+/// 1. An existing file with more points is replaced only if the learner chooses an attempt or a
+///    seed, or if the new work has a class word and the file has none.
 /// 2. Lines that the learner added below the proof are copied to the new file. A file is not
 ///    replaced if those lines belong to another lab, or if the text above its proof was edited.
 /// 3. A file with another learner's work is not replaced. `submit` puts a name only on an attempt,
@@ -40,7 +40,7 @@ package struct Submission {
         package let path: String
         package let text: String
         package let notes: [String]
-        /// Whether the file has only work on the first step, and so earns nothing yet.
+        /// Whether the file contains only unfinished work on the first step, and so earns no points yet.
         package let isWithoutStep: Bool
 
         /// All lines to show, beginning with the one that names the file.
@@ -49,11 +49,11 @@ package struct Submission {
         }
     }
 
-    /// The work for the file.
+    /// The work that is selected for the file.
     struct Choice {
         var handIn: HandIn
         var loss: HandIn.Loss?
-        /// How to hand in other work, if `submit` keeps a file whose class word may be a typo.
+        /// Instructions for handing in other work, if `submit` keeps a file whose class word may contain a typo.
         var alternative: String?
     }
 
@@ -68,11 +68,11 @@ package struct Submission {
     private let judge: HandIn.Judge
     let candidates: OwnAttempts
 
-    /// The seed from `--learner` and `--class` of the session that hands in.
+    /// The seed that `--learner` and `--class` have given to the current session.
     var personalSeed: UInt64?
     /// Whether the state folder is a seat in a class, which no other learner uses.
     var isInClass = false
-    /// The label of the step that is open in the session that hands in.
+    /// The label of the current session's open step.
     var openStep: String?
 
     var attempts: Attempts { candidates.attempts }
@@ -101,8 +101,8 @@ package struct Submission {
 
     /// Writes the file, unless a better one is there.
     ///
-    /// - Throws: If there is no work, if the learner must give a name, or if the file must stay or
-    ///   cannot be written.
+    /// - Throws: If there is no work, if the learner must give a name, or if the file must not be
+    ///   replaced or cannot be written.
     package func run() throws(LabError) -> Outcome {
         var notes = candidates.others.isEmpty ? [] : [texts.leftOut(attemptsOf: candidates.others)]
         do throws(ProgressStore.Failure) {
@@ -151,7 +151,7 @@ package struct Submission {
             return Outcome(path: path, text: text, notes: none + notes, isWithoutStep: true)
         }
         notes += gradingNotes(on: choice, signedBy: learner) + notesOnBetterFiles(than: best)
-        // The page has just asked for the name.
+        // For a download, omit the notes on the name, because the page has just asked for the name.
         if case .downloads = folder {} else { notes += nameNotes(on: best, signedBy: learner) }
         return Outcome(path: path, text: text, notes: notes, isWithoutStep: false)
     }
@@ -200,7 +200,7 @@ package struct Submission {
 
     // MARK: - Files and owners
 
-    /// - Throws: If a new file cannot keep what the learner has written into `earlier`.
+    /// - Throws: If replacing `earlier` would lose the learner's edits to that file.
     private func checkEdits(in earlier: EarlierHandIn) throws(LabError) {
         let path = folder.path(of: file)
         if earlier.hasEditedScreen { throw LabError(texts.screenIsEdited(path)) }
@@ -211,7 +211,7 @@ package struct Submission {
         }
     }
 
-    /// Writes the file, and returns what to say about its earlier content.
+    /// Writes the file, and returns messages about the content that was replaced.
     private func write(_ text: String, of best: HandIn, over earlier: EarlierHandIn?)
         throws(LabError) -> [String]
     {
@@ -252,7 +252,7 @@ package struct Submission {
         if let assumed = attempts.assumedOwner(of: taken), submitter.differs(from: assumed) {
             notes += removeFiles(of: best, namedAfter: assumed)
         }
-        // A name alone does not replace a confirmed owner, as `best` may be another learner's work.
+        // Giving only a name does not replace a confirmed owner, because `best` may be another learner's work.
         if submitter.isNameGiven, request.attempt != nil {
             attempts.setOwner(of: taken, to: name)
         } else {

@@ -11,7 +11,7 @@ package struct Submitter {
     package let classmates: [Enrolment]
     private let store: ProgressStore
 
-    /// Without a `name`, the learner is the one whom `store` remembers.
+    /// If `name` is nil, uses the learner whom `store` remembers.
     package init(name: String?, in store: ProgressStore) {
         let known = name ?? store.learner
         let all = store.enrolments

@@ -19,8 +19,8 @@ final class BackgroundJudge {
         }
     }
 
-    /// Waits for the task that is being judged. A person at a terminal waits only a moment, because the exam's
-    /// clock runs meanwhile; the task is then judged at the end.
+    /// Waits for the task that is being judged. At a terminal, waits only briefly, because the exam's clock
+    /// keeps running. If judging takes longer, the task is judged at the end of the exam.
     func finish(atTerminal: Bool) {
         _ = job.take()?.finish(within: atTerminal ? .seconds(3) : .seconds(240))
     }

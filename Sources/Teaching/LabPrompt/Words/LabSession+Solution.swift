@@ -8,7 +8,8 @@ import Tutor
 
 /// Types the open step's solution for the learner, as `skip` requests.
 extension LabSession {
-    /// Whether the open lab is from a handout, or is a teacher's own lab whose solutions the class does not show.
+    /// Whether the open lab hides its solutions, because it is from a handout, or is a teacher's
+    /// lab in a class that does not show solutions.
     var withholdsSolutions: Bool {
         guard let lab = progress.lab, lab.course != nil else { return false }
         guard seat?.deliver != nil, let store else { return lab.withholdsSolutions }

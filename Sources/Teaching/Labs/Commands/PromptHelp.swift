@@ -1,17 +1,17 @@
 import Phrases
 
-/// A situation at the prompt. Plain `help` lists only the commands for the current situations.
+/// A situation at the prompt. Plain `help` lists only the commands for the situations that currently apply.
 package enum HelpTopic: Sendable {
     case freePlay, lab, drill, exam
     /// An exam that allows `check`, which a mock exam does not.
     case examWithCheck
-    /// The learner works on machines, and not only with objects.
+    /// The learner works on the cluster's machines, and not only with API objects.
     case machines
     /// etcd has several members.
     case etcdMembers
 }
 
-/// The three forms of `help`, made from the table in `PromptWord+Help.swift`.
+/// Generates the three forms of `help` from the table in `PromptWord+Help.swift`.
 ///
 /// ```
 /// Look at the cluster

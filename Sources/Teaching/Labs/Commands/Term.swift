@@ -2,7 +2,7 @@ import Phrases
 
 /// A Kubernetes term that `help TERM` explains in two sentences.
 package struct Term: Sendable {
-    /// The usual name, then other words under which a learner may look for the term.
+    /// The usual name, followed by the synonyms under which a learner may look the term up.
     private let names: [String]
     private let chineseName: String
     /// The number of the lab that teaches the term.

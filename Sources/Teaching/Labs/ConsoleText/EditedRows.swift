@@ -67,7 +67,7 @@ struct EditedRows {
         return Array(repeating: " ", count: count)
     }
 
-    /// Removes the terminal code that follows an Esc from `rest`, and applies that code.
+    /// Removes the terminal code at the start of `rest`, which follows an Esc, and applies that code.
     private mutating func applyCode(_ rest: inout Substring) {
         let kind = rest.popFirst()
         if kind == "M" { apply("A", count: 1) }

@@ -20,7 +20,7 @@ package struct CourseShelf: Sendable {
     package func path(of name: String) -> String { folder.folder(name).path }
 
     /// The result of adding a course. If files were replaced, `kubarium restore` with the argument
-    /// `trashed` brings those files back.
+    /// `trashed` restores them.
     package struct Added {
         package let course: Course
         package let trashed: String?

@@ -7,7 +7,7 @@ import Transcript
 package struct Handout {
     package private(set) var files: [(path: String, bytes: [UInt8])] = []
 
-    /// The line that stands in a `solution` fence in place of the commands.
+    /// The line that replaces the commands in a `solution` code block.
     static let withheld = "# withheld"
 
     /// - Throws: If a lab's solution cannot be taken out.
@@ -51,7 +51,7 @@ package struct Handout {
         files.append((path, Array(text.utf8)))
     }
 
-    /// Whether labs may need the file at `path`, which is in no lab's folder.
+    /// Whether labs may need the file at `path`, although the file is outside all lab folders.
     private static func isShared(_ path: String) -> Bool {
         path == Course.headFile || path.hasSuffix("structure.json")
             || path.hasPrefix("labs/profiles/")

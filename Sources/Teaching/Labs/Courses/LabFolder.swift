@@ -117,6 +117,6 @@ package struct LabFolder: Sendable {
 }
 
 extension String {
-    /// Whether this name of a file was not UTF-8, so that decoding has replaced some of its bytes.
+    /// Whether this file name was invalid UTF-8, so that decoding has replaced some of its bytes.
     package var hasLostBytes: Bool { unicodeScalars.contains("\u{FFFD}") }
 }

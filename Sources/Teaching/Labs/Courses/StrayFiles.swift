@@ -3,14 +3,14 @@
 /// Kubarium ignores these files. Otherwise they would be copied to the learner's home folder, and
 /// the lab's version would differ between installations.
 package enum StrayFiles {
-    /// Python's compiled modules, and the folder data of macOS and Windows.
+    /// The names of Python's bytecode cache, and of the folder metadata that macOS and Windows write.
     private static let names: Set<Substring> = [
         "__pycache__", "__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini",
     ]
-    /// The file attributes of macOS, and the locks of Emacs.
+    /// The prefixes of macOS attribute files and of Emacs lock files.
     private static let prefixes = ["._", ".#"]
-    /// Editors' backups and swap files, compiled Python, the download marks of Windows in WSL, and
-    /// what dpkg and rpm keep during an upgrade.
+    /// The suffixes of editors' backup and swap files, compiled Python, Windows download markers in
+    /// WSL, and the files that dpkg and rpm keep during an upgrade.
     private static let suffixes = [
         "~", ".swp", ".swo", ".kate-swp", ".pyc", ":Zone.Identifier", ".dpkg-new", ".dpkg-old",
         ".dpkg-tmp", ".rpmnew", ".rpmsave",
@@ -18,7 +18,7 @@ package enum StrayFiles {
     /// The suffixes of backup copies. An author may also use these suffixes for a lab's real files.
     private static let copySuffixes = [".bak", ".orig", ".rej", ".save"]
 
-    /// Whether `path` is such a file, or lies in such a folder.
+    /// Whether `path` is a stray file, or is inside a stray folder.
     package static func includes(_ path: String) -> Bool {
         path.split(separator: "/").contains { name in
             names.contains(name) || prefixes.contains(where: name.hasPrefix)

@@ -4,7 +4,7 @@ import Phrases
 import Session
 import Transcript
 
-/// The named goals of a step, each with whether the learner has reached it, in the lab's order.
+/// The named goals of a step in the lab's order, with the status of each goal.
 package struct Checklist {
     /// Why a goal is not reached.
     package struct Gap: Equatable {
@@ -14,7 +14,7 @@ package struct Checklist {
         /// Advice on how to reach the goal.
         package var remedy: String?
         /// A sentence that describes the actual state, such as "There is no pod `web`." Nil if the
-        /// goal's name already says as much.
+        /// sentence would only repeat the goal's name.
         package var instead: String?
         /// A sentence for a report that says what was expected and what was found.
         var comparison: String?
@@ -161,7 +161,8 @@ extension Checklist.Gap {
     /// clock does not advance.
     func filled(in view: any ClusterView, _ texts: Texts) -> Self {
         var gap = self
-        // Swift compiles a regular expression at each use, and this code runs after each command.
+        // Avoid the regular expression if possible. Swift compiles it at each use, and this code
+        // runs after each command.
         if expected.hasPart("${") {
             gap.expected = expected.replacing(/\$\{([^}]*)\}/) { match in
                 guard let reference = FieldReference(parsing: match.1) else {
@@ -223,7 +224,7 @@ extension Checklist.Gap {
 }
 
 extension Texts {
-    /// One line about a named goal that is not reached, with its rule.
+    /// Returns one line that reports the goal `name` as not reached, and shows the goal's rule.
     func unmet(_ name: String, _ gap: Checklist.Gap) -> String {
         Phrase(
             "not reached: \(name) (expected: \(gap.expected); found: \(gap.found))",

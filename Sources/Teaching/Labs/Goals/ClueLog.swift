@@ -24,8 +24,8 @@ package struct ClueLog: Codable, Sendable {
         finds = clues.map { _ in nil }
     }
 
-    /// Takes over the content of `other` if both logs are for the same clues. This keeps a clue
-    /// marked as seen after the learner types `undo`.
+    /// Copies the content of `other` if both logs are for the same clues. This keeps a clue marked
+    /// as seen after the learner types `undo`.
     package mutating func remember(_ other: ClueLog) { if other.clues == clues { self = other } }
 
     /// Removes spaces and double quotes, so that a clue matches in YAML, in JSON and in a table.

@@ -109,8 +109,8 @@ struct CommandExecution {
         }.flatMap(record.runs(with:))
     }
 
-    /// A copy of the command that has only its shell settings and variable reads, which may also
-    /// count for a later step. Nil if the command did not change the shell's state.
+    /// A copy of the command with only its shell settings and variable reads. These may also reach
+    /// a later step's goals. Nil if the command did not change the shell's state.
     var settings: CommandExecution? {
         guard record.effects.contains(where: { $0.action == .change(.shell) }) else { return nil }
         var record = record

@@ -23,7 +23,8 @@ struct EarlySteps {
     private var entries: [Entry] = []
     /// The indices of the steps that were finished early, in the order in which they were finished.
     private(set) var finished: [Int] = []
-    /// The indices of the finished steps that met their `otherwise:` conditions but have not yet passed their tests.
+    /// The indices of the steps that were finished by their `otherwise:` conditions, and whose
+    /// tests have not passed yet.
     private(set) var untested: Set<Int> = []
 
     /// The later steps that need no further command, and only wait for the cluster to reach a
@@ -79,7 +80,7 @@ struct EarlySteps {
         return true
     }
 
-    /// Runs the tests of the `untested` steps whose `depends:` steps are all in `reached` by now.
+    /// Runs the tests of each step in `untested` once all the steps in its `depends:` line are in `reached`.
     mutating func catchUpOnTests(after reached: [Int], of lab: Lab, in view: any ClusterView) {
         for index in untested.sorted() {
             guard let step = lab.step(at: index), !step.dependsOnStep(besides: reached, of: lab),
@@ -109,7 +110,7 @@ extension StateCondition {
 }
 
 extension Lab.Step {
-    /// Whether the step's `depends:` line names a step of `lab` whose index is not in `reached`.
+    /// Whether the step's `depends:` line names an unfinished step. `reached` has the indices of the finished steps.
     func dependsOnStep(besides reached: [Int], of lab: Lab) -> Bool {
         dependencies.contains { name in !reached.contains { lab.step(at: $0)?.name == name } }
     }

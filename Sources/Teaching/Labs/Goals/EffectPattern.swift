@@ -98,7 +98,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         let value: String
 
         /// Whether the condition needs a value from the cluster or reads a long text. Such a
-        /// condition is checked only after the effect has met all other conditions.
+        /// condition is checked last, and only if all other conditions are met.
         var isCostly: Bool { value.contains("${") || [.output, .filtered, .sends].contains(field) }
 
         /// Returns the value that an effect actually had in this condition's field, so that the
@@ -227,8 +227,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         let wanted: Condition
         let found: Condition
 
-        /// Chooses which of two near misses to report. The newer one (`self`) wins, unless only
-        /// `earlier` matched all the simple conditions, such as `verb=list`.
+        /// Chooses which of two near misses to report. The newer one (`self`) wins, unless
+        /// `earlier` matched all the simple conditions, such as `verb=list`, and `self` did not.
         func after(_ earlier: NearMiss?) -> NearMiss {
             func isClose(_ miss: NearMiss) -> Bool { miss.wanted.isNegated || miss.wanted.isCostly }
             return if let earlier, isClose(earlier), !isClose(self) { earlier } else { self }

@@ -51,7 +51,7 @@ package struct Fact: Hashable, Sendable {
     /// Whether this goal counts only after all earlier goals of the step are reached.
     package var isOrdered = false
     /// The goal's `until:` lines. If a command has one of these effects, the learner must reach the
-    /// goal again, unless all later goals of this type in the step are already reached.
+    /// goal again, unless all later facts of the step are already reached.
     package var ends: [EffectPattern] = []
 
     package init(_ text: String) { signs = [.seen(text)] }

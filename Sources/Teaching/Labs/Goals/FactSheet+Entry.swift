@@ -41,11 +41,11 @@ extension FactSheet {
         /// The IDs of the program runs that have caused the required effect. Used only if the goal
         /// also has `from:` lines.
         private(set) var causingRuns: Set<Int>?
-        /// If the goal has the condition `running=true`, the IDs of the program runs that reached
-        /// the goal. When all these programs have ended, the learner must reach the goal again.
+        /// The IDs of the program runs that reached the goal, if the goal has the condition `running=true`.
+        /// When all these programs have ended, the learner must reach the goal again.
         private(set) var jobs: Set<Int>?
-        /// How the latest almost matching command differed from the required effect (`nearEffect`),
-        /// and from the first `from:` line (`nearSource`).
+        /// How the latest near miss differed from the required effect (`nearEffect`), and from the
+        /// first `from:` line (`nearSource`). A near miss is a command that almost matched.
         var nearEffect: EffectPattern.NearMiss?
         var nearSource: EffectPattern.NearMiss?
 
@@ -253,8 +253,7 @@ extension FactSheet {
 }
 
 extension EffectPattern.Match {
-    /// Returns the almost matching effect to report to the learner: either this match's `nearMiss`
-    /// or `earlier`.
+    /// Returns the near miss to report to the learner: either this match's `nearMiss` or `earlier`.
     fileprivate func nearMiss(after earlier: EffectPattern.NearMiss?) -> EffectPattern.NearMiss? {
         places.isEmpty ? nearMiss?.after(earlier) ?? earlier : earlier
     }

@@ -143,7 +143,7 @@ struct FactSheet {
 
     // MARK: - Answers
 
-    /// Marks each open goal as reached whose expected value is in the learner's `answer`. Returns
+    /// Marks an open goal as reached if the learner's `answer` has its expected value. Returns
     /// whether any goal was reached.
     mutating func observe(answer: String, in view: any ClusterView) -> Bool {
         // One answer may give several values, as in `100 and 500`. Every one of those values must

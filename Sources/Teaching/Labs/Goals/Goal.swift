@@ -43,7 +43,7 @@ package struct Goal: Hashable, Sendable {
     /// does not wait.
     package var waitLimit: Duration?
     package var fallback: Fallback?
-    /// If not nil, the goal must still hold at the lab's end, unless one of these steps has failed.
+    /// If not nil, the goal must still hold at the lab's end, unless one of the listed steps has failed.
     package var excusingSteps: [String]?
     /// Whether the goal is on the step's checklist. `check` mentions an unlisted goal only while
     /// the goal is not met.
@@ -77,7 +77,7 @@ package struct Goal: Hashable, Sendable {
     func advice(found: String) -> String? { advice?.replacing("{found}", with: found) }
 }
 
-/// A step's goals by the kind of their rule.
+/// Lists a step's goals, grouped by the kind of rule.
 extension Lab.Step {
     /// The goals that require the learner to see a value or to cause an effect.
     package var facts: [Fact] { goals.compactMap(\.fact) }
@@ -90,7 +90,7 @@ extension Lab.Step {
         }
     }
 
-    /// The cluster conditions that a replay checks without waiting. The tests come last, because they cost most.
+    /// The cluster conditions that a replay checks without waiting. The tests come last, because they are the slowest.
     package var checks: [StateCondition] {
         let all = goals.filter { $0.waitLimit == nil && $0.hunt == nil }.compactMap(\.state)
         return all.filter { !$0.isTest } + all.filter(\.isTest)

@@ -1,6 +1,6 @@
 package import Session
 
-/// A goal with a `lasts:` line that no longer holds. Its finished step earns no points until the goal holds again.
+/// A goal that has a `lasts:` line and no longer holds. The goal's step earns no points until the goal holds again.
 package struct Lapse: Equatable, Sendable {
     /// The index of the step.
     package let step: Int

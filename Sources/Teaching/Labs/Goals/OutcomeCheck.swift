@@ -2,8 +2,8 @@ package import Phrases
 package import Session
 package import Simulation
 
-/// Judges a step by running a test: the step's trial, a verify script such as a Killercoda scenario
-/// has, or a hunt for a bug in the learner's program.
+/// Judges a step by running a test: the step's trial, a Killercoda-style verify script, or a hunt
+/// for a bug in the learner's program.
 ///
 /// A trial is a hidden script that tests the learner's solution, for example by rebooting the
 /// nodes. The step's goals must hold before and after the trial. These scripts change the cluster
@@ -31,7 +31,7 @@ package struct OutcomeCheck {
     /// The maximum number of unsupported features that are listed after a verify script has failed.
     private static let mostGaps = 5
 
-    /// Why the step's script has found that the step is not done.
+    /// The reason why the step's script reports the step as not done.
     struct Failure {
         /// The explanation for a learner.
         let lines: [String]

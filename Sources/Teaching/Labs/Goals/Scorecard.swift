@@ -43,8 +43,8 @@ package struct Scorecard {
     private var earlySteps = EarlySteps()
     /// The indices of the steps that have ended although their goals were not reached.
     private var givenUp: Set<Int> = []
-    /// For each unfinished step, the latest result in which the most goals were reached. Feedback uses
-    /// this result, because work on a later step may overwrite what the learner had done correctly.
+    /// For each unfinished step, the result with the most reached goals, or the latest such result in a tie. Feedback
+    /// uses this result, because work on a later step may overwrite what the learner had done correctly.
     private var closestAttempts: [Int: OpenGoals] = [:]
     /// The rest of a command line such as `a; b`, if the open step was already done after `a`.
     private var midLine: MidLine?
@@ -61,8 +61,8 @@ package struct Scorecard {
     package private(set) var failedSetUp: String?
     /// The results of the steps' set-up scripts since the last call of `takeOpeningLines`.
     private var openings: [Opening] = []
-    /// The unprinted messages that say where an output showed an expected value, by the index of
-    /// the finished step.
+    /// The messages that say where an output showed an expected value and that are not printed yet,
+    /// by finished step index.
     private var foundValues: [Int: [FoundValue]] = [:]
     private let asksForAnswers: Bool
 
@@ -226,7 +226,7 @@ package struct Scorecard {
         // only if the step needs no more facts, or if the command has a lasting effect, such as a
         // watch.
         if !counts, !isWork || waitsForStates || execution.isLasting { backlog.add(execution) }
-        // Of a command that has counted, keep only its shell settings, such as exported variables.
+        // If the command has reached a goal, keep only its shell settings, such as exported variables.
         if counts, let settings = execution.settings { backlog.add(settings) }
         return counts
     }
@@ -419,7 +419,7 @@ package struct Scorecard {
         return nil
     }
 
-    /// The indices of the finished steps whose tests have not held yet.
+    /// The indices of the finished steps whose tests have not passed yet.
     var untestedSteps: Set<Int> { earlySteps.untested }
 
     /// Updates `closestAttempts`. `goals` are those of the open step.

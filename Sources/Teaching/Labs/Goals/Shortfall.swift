@@ -24,9 +24,9 @@ struct Shortfall {
 
     let fact: Fact
     let cause: Cause
-    /// How the latest almost matching command differed from the required effect.
+    /// How the last command that almost matched differed from the required effect.
     var nearEffect: EffectPattern.NearMiss?
-    /// How the latest almost matching command differed from the goal's first `from:` line.
+    /// How the last command that almost matched differed from the goal's first `from:` line.
     var nearSource: EffectPattern.NearMiss?
 
     func gap(_ texts: Texts) -> Checklist.Gap {

@@ -4,9 +4,9 @@ import Phrases
 /// Descriptions of effects in plain language, such as `a request to the API server (verb: get or
 /// list; resource: pods)`.
 extension Texts {
-    /// The most alternatives that are listed for one field.
+    /// The maximum number of alternatives that are listed for one field.
     private static let mostAlternatives = 4
-    /// The most characters that are quoted from a value in a learner's command.
+    /// The maximum number of characters that are quoted from a value in a learner's command.
     private static let longestValue = 100
 
     /// Describes the effect that a goal expects. `isExample` is true if the goal can also be

@@ -9,7 +9,7 @@ import Transcript
 /// These sentences never show a goal's rule. `Texts+Effects` and `StateCondition.comparison`
 /// describe the rules for `check --all`.
 extension Texts {
-    /// The most characters that a value may have and still be quoted in a sentence.
+    /// A value is quoted in a sentence only if it has at most this many characters.
     private static let longestFinding = 100
 
     /// Returns the first line of the reply to `check` when the step is not done.

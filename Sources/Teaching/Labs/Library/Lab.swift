@@ -16,8 +16,8 @@ package struct Lab: Sendable {
     package var seed: UInt64
     package var points: Int
     package var version = LabVersion(0)
-    /// The total points of each other version of this lab that was released or that this user has
-    /// opened.
+    /// The total points of the lab's other known versions. A version is known if it was released or
+    /// this user opened it.
     package var knownVersions: [LabVersion: Int] = [:]
     /// The first release whose versions of this lab are in `knownVersions`. A step that was finished
     /// in a release before it is trusted with any version. `LabLibrary` sets it with `knownVersions`.
@@ -42,8 +42,7 @@ package struct Lab: Sendable {
     package var drill: Drill?
     /// The lab's course, if any. The lab's number is then its position in that course.
     package var course: CoursePlace?
-    /// If the lab starts from a learner's saved session (`Moment`), that session. Every attempt
-    /// replays the session first.
+    /// The saved session (`Moment`) from which the lab starts, if any. Every attempt replays the session first.
     package var prelude: SessionRecording?
     /// If the lab starts from a learner's saved session (`Moment`), the name of the lab in which
     /// the session was saved.
@@ -156,8 +155,8 @@ package struct Lab: Sendable {
         package var listsGoals = false
         /// Whether the step has a solution that a `Handout` has left out.
         var isSolutionWithheld = false
-        /// What the step needs that a real cluster does not provide. Such a step is skipped on a
-        /// real cluster.
+        /// The feature that the step needs and that a real cluster lacks. If set, the step is
+        /// skipped on a real cluster.
         package var need: Need?
         /// The scripts that a Killercoda scenario runs when the step opens.
         package var pages: [PageScripts] = []
@@ -192,7 +191,7 @@ package struct Lab: Sendable {
         /// The step's name in messages: its title in quotes, or its identifier if it has no title.
         package var label: String { title.isEmpty ? name : "\"\(title)\"" }
 
-        /// The distinct names and values that stand in backticks in the step's task.
+        /// The distinct names and values that appear in backticks in the step's task.
         package var namesInTask: [String] {
             var seen: Set<String> = []
             return task.split(separator: "`", omittingEmptySubsequences: false).enumerated()

@@ -15,8 +15,7 @@ package struct LabLibrary: Sendable {
     package private(set) var home: String
     /// The folders of the courses. If two courses have the same name, the first one is used.
     package var coursePaths: [String] = []
-    /// The folders of the courses that `course add` has stored. If `$KUBARIUM_COURSES` is set, the
-    /// folders in that variable instead.
+    /// The folders of the courses that `course add` has stored, or the folders in `$KUBARIUM_COURSES` if that is set.
     var addedCoursePaths: [String] = []
     /// The folder of a Killercoda scenario that was opened by its path and is in no course.
     var looseScenario: String?
@@ -26,7 +25,7 @@ package struct LabLibrary: Sendable {
     package var language: Language
     /// The path of the Markdown file or transcript of a single lab that was opened by its path.
     private var looseFile: String?
-    /// The folder with the faults for drills that a teacher has written, from `$KUBARIUM_FAULTS`.
+    /// The folder in which a teacher keeps additional faults for drills, from `$KUBARIUM_FAULTS`.
     package var ownFaults: String?
     /// The log of the lab versions that this user has opened; nil if no log is kept.
     var versionLog: VersionLog?

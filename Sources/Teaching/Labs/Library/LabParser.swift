@@ -89,7 +89,7 @@ package struct LabParser {
 }
 
 extension LabParser {
-    /// Makes the last step that has hunts also repeat the hunts of all earlier steps.
+    /// In the last step that has hunts, adds the hunts of all earlier steps.
     fileprivate static func repeatHunts(in blocks: inout ArraySlice<Lab.Block>) {
         let steps = blocks.indices.compactMap { index -> (index: Int, step: Lab.Step)? in
             if case .step(let step) = blocks[index], !step.hunts.isEmpty {
@@ -110,7 +110,7 @@ private struct LabChecks {
 
     func error(_ line: Int, _ text: String) -> LabError { LabError("\(file):\(line): \(text)") }
 
-    /// Gives each goal `race/NAME ...` of `step` the text of the lab's file `NAME.yaml`, so that the
+    /// Embeds the lab's file `NAME.yaml` in each `race/NAME ...` goal of `step`, so that the
     /// learner cannot reach the goal with an edited copy of the puzzle.
     func withPuzzles(_ step: Lab.Step, from files: [String: [UInt8]]) throws(LabError) -> Lab.Step {
         var step = step

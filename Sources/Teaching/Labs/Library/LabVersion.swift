@@ -4,8 +4,7 @@ import Digests
 /// A digest of everything that affects a lab's replay: its cluster, files, set-ups, goals and
 /// points.
 ///
-/// Wording does not count, so a lab keeps its version if a hint is reworded or a translation is
-/// added.
+/// Prose is not included, so a lab keeps its version if a hint is reworded or a translation is added.
 package struct LabVersion: Hashable, Sendable, CustomStringConvertible {
     /// The first 32 bits of the digest.
     package let value: UInt32

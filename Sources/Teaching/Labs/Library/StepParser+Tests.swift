@@ -1,7 +1,7 @@
 import Encoding
 import Session
 
-/// Reads the lines about tests, and about how steps affect each other.
+/// Parses the lines that define tests, and the lines that say how steps affect each other.
 ///
 /// ```
 /// test: run kubectl exec db-0 -- cat /data/list     a test: a command, or a state

@@ -1,9 +1,9 @@
 package import Session
 package import UserFiles
 
-/// Turns the content of stored files into today's values. The files stay unchanged.
+/// Converts the content of stored files to the current data types. The files stay unchanged.
 ///
-/// A program gives its formats to the two types that read files, `LabLibrary` and `ProgressStore`.
+/// A program passes its implementation to the two types that read files, `LabLibrary` and `ProgressStore`.
 package protocol StoredFormats: Sendable {
     /// Reads a file's content; nil if the file cannot be read.
     typealias Reader = @Sendable () -> [UInt8]?

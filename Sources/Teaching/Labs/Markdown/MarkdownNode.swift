@@ -4,8 +4,8 @@ import Session
 
 /// A Markdown document or one of its parts, as cmark-gfm has parsed it.
 ///
-/// The syntax is CommonMark with GitHub's tables. There is one difference: a line that begins with
-/// `<` begins no HTML block, so headings, fences and paragraphs are also found between tags.
+/// The syntax is CommonMark with GitHub's tables. There is one difference: a leading `<` does not
+/// start an HTML block, so headings, fences and paragraphs are also recognized between tags.
 struct MarkdownNode {
     enum Kind: Equatable {
         case paragraph, heading, quote, rule, indentedCode
@@ -35,7 +35,7 @@ struct MarkdownNode {
     let columns: (first: Int, last: Int)
 
     /// A private-use character that is inserted before a `<` at the start of a line, so that
-    /// cmark-gfm begins no HTML block there.
+    /// cmark-gfm does not start an HTML block there.
     private static let shield = "\u{10FFFD}"
     /// The maximum nesting depth. Deeper nodes are read as plain text, so that no document can
     /// overflow the stack.
@@ -70,7 +70,7 @@ struct MarkdownNode {
         }
     }
 
-    /// Prepares a line for cmark-gfm. A leading `<` gets `shield` in front. A carriage return
+    /// Prepares a line for cmark-gfm. `shield` is inserted before a leading `<`. A carriage return
     /// becomes a space, because cmark-gfm would treat it as a line end.
     private static func prepared(_ line: Substring) -> String {
         let indent = line.prefix { $0 == " " }

@@ -2,8 +2,7 @@ import Encoding
 import Phrases
 import Session
 
-/// Lays out a lab's prose for a terminal: one line for each paragraph, tables in columns, code
-/// indented.
+/// Lays out a lab's prose for a terminal. Each paragraph becomes one line, tables get columns, and code is indented.
 package struct PlainMarkdown {
     /// The indentation of code lines and table lines. Callers must not wrap a line that has this
     /// indentation.
@@ -28,7 +27,7 @@ package struct PlainMarkdown {
         }
     }
 
-    /// Returns one empty line if the source has an empty line above `block`, and otherwise no line.
+    /// Returns one empty line if the source has an empty line above `block`. Otherwise returns an empty list.
     private func emptyLine(above block: MarkdownNode, at index: Int) -> [String] {
         index > 0 && sourceLine(block.line - 1)?.allSatisfy(" \t>".contains) == true ? [""] : []
     }

@@ -80,7 +80,7 @@ package struct AnswerKey: Sendable {
         return .wrong(mistake: meant.min().map { $0 - 1 })
     }
 
-    /// The answers from which a learner chooses; none if the learner types a value.
+    /// The answers from which a learner chooses. Empty if the learner must type a value.
     package var choices: [String] {
         form == .yesOrNo
             ? ["yes", "no"] : Array(LabQuestion.letters.prefix(question.options.count))
@@ -119,7 +119,7 @@ package struct AnswerKey: Sendable {
         return Set(groups.compactMap(\.first)).sorted()
     }
 
-    /// Each way to spell an answer, with the value that it stands for.
+    /// Each accepted spelling of an answer, with the value that the spelling stands for.
     private var spellings: [(typed: TypedAnswer, value: String)] {
         groups.joined().map { (TypedAnswer($0), $0) }
             + zip(question.options, LabQuestion.letters).map { (TypedAnswer($0), $1) }

@@ -2,7 +2,7 @@ import Encoding
 import Session
 import Transcript
 
-/// Reads the lines of a question's or a prediction's fence.
+/// Parses the lines in the code block of a question or a prediction.
 ///
 /// ```
 /// ask: Which volume will the claim get?

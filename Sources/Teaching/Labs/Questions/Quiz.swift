@@ -125,8 +125,8 @@ package struct Quiz {
         states.contains { if case .predicted = $0 { true } else { false } }
     }
 
-    /// The indices of the open questions that the learner has not answered before, so that an
-    /// answer still counts for the score.
+    /// The indices of the open questions that the learner has never answered. An answer to these
+    /// still affects the score.
     package var counting: [Int] {
         open.filter { results[questions[$0].name] == nil }
     }
@@ -186,8 +186,8 @@ package struct Quiz {
         return lines
     }
 
-    /// Finds the earlier question that `value` answers. If `value` is yes or no, does not fit the
-    /// current question, and exactly one yes-or-no question is open, returns that question's index.
+    /// Returns the index of the only open yes-or-no question, if `value` is yes or no and does not
+    /// fit the current question. Otherwise returns nil.
     private func earlierQuestion(for value: String) -> Int? {
         let keys = states.map { state -> AnswerKey? in
             if case .open(let key, _) = state { key } else { nil }
@@ -229,8 +229,8 @@ package struct Quiz {
         if judgement != .right { noteMiss(value, at: question) }
         let number = index == current ? nil : index + 1
         var lines: [String]
-        // Allow a second try after a wrong answer, unless the question has two choices, where only
-        // the right choice would be left.
+        // Allow a second try after a wrong answer, unless the question has two choices and so only
+        // the right one is left.
         if case .wrong(let mistake) = judgement, tries == 0, key.choices.count != 2 {
             states[index] = .open(asked, tries: 1)
             lines = [

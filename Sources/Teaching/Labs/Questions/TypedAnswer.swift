@@ -40,8 +40,8 @@ struct TypedAnswer {
         return !isList && text.prefixMatch(of: /\W*[a-z][).:,]/) != nil ? first : nil
     }
 
-    /// True for a yes, false for a no, and otherwise nil. A remark may follow after a comma or a
-    /// full stop.
+    /// True if the answer means yes, false if it means no, and otherwise nil. A remark may follow a
+    /// comma or a full stop.
     var isYes: Bool? {
         let head = TypedAnswer(String(text.prefix { !",;.。".contains($0) })).words.joined()
         return Self.yes.contains(head) ? true : Self.no.contains(head) ? false : nil
@@ -77,7 +77,7 @@ struct TypedAnswer {
         }.map { $0..<$0 + 1 }
     }
 
-    /// Whether the words outside `ranges` are free of digits and of words such as "not" and "or". A
+    /// Whether the words outside `ranges` contain no digit and no word such as "not" or "or". A
     /// digit could be a second answer.
     func isPlain(beside ranges: [Range<Int>]) -> Bool {
         words.indices.allSatisfy { index in

@@ -14,7 +14,7 @@ package enum OwnLines {
     /// can copy it.
     ///
     /// A sentence such as "kubectl shows the pods." also begins with a program's name. A line is
-    /// taken for a sentence if it ends with a full stop or a question mark, or has Chinese words.
+    /// treated as a sentence if it ends with a full stop or a question mark, or has Chinese words.
     private static func hasCommand(_ line: Substring) -> Bool {
         if line.hasPrefix(mark + "- `"), line.hasSuffix("`"), line.count(where: { $0 == "`" }) == 2
         {

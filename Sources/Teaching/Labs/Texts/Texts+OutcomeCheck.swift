@@ -97,7 +97,7 @@ extension Texts {
         )[language]
     }
 
-    /// The most characters that are quoted from a line with a clue.
+    /// The maximum number of characters that are quoted from a line with a clue.
     private static let longestClue = 300
 
     package var needsProof: String {

@@ -6,7 +6,7 @@ import Session
 package import Tutor
 
 extension Migrator {
-    /// Reads the label of a handed-in `text` of any release. `known` are the labs to which it may belong.
+    /// Reads the label of a handed-in `text` from any release. `known` lists the labs to which the text may belong.
     package static func label(of text: String, among known: [Lab]) -> HandInLabel {
         guard RecordingText.isRecording(text) else {
             return StampedScreen(text.withPlainSpaces)?.label(among: known.map(\.name))

@@ -10,7 +10,7 @@ import Tutor
 
 /// Replays and scores work of releases 1 to 3.
 extension Judge {
-    /// Calls `judging` with a judge whose lab has the goals that it had in `release`.
+    /// Calls `judging` with a judge that uses the lab's goals from `release`.
     ///
     /// A teacher may have edited a built-in lab. So if the work fails with those goals, it is also
     /// judged with the current goals, and the better verdict counts.
@@ -65,14 +65,15 @@ extension Judge {
 }
 
 extension TutorCore {
-    /// The longest time from a change of a Service to its packet rules: two syncs of kube-proxy and the pause between them.
+    /// The maximum delay between a change to a Service and the update of its packet rules. It
+    /// covers two syncs of kube-proxy and the pause between them.
     private static let proxyDelay = Duration.milliseconds(1200)
     /// The time that is reserved for a check of the goals, so that the next input of a replay is not late.
     private static let checkTime = Duration.milliseconds(100)
 
     /// Checks the goals once more when kube-proxy has caught up with a command that ended at `end`.
     ///
-    /// It does nothing unless a Service or its endpoints have just changed, and it ends before the `next` input.
+    /// Does nothing unless a Service or its endpoints have just changed. The check ends before the `next` input.
     fileprivate func settleAfterProxySync(
         following end: SimulatedInstant, before next: SimulatedInstant?
     ) {

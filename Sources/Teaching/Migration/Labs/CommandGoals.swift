@@ -21,7 +21,7 @@ enum CommandGoals {
         "cd", "export", "unset", "set", "sleep", "true", ":", "source", ".", "alias", "umask",
         "partition", "heal", "crash", "restart", "exit",
     ]
-    /// Programs, and subcommands of kubectl, that can do each other's job.
+    /// Groups of programs, or of kubectl subcommands, that can replace each other.
     private static let equivalents = [
         ["env", "printenv"], ["curl", "wget"], ["create", "apply", "run"], ["replace", "edit"],
     ]

@@ -8,8 +8,8 @@
 /// A reason is therefore recognized by its wording, in English or Chinese. Text that the teacher
 /// may have written is not changed.
 package enum EarlierFeedback {
-    /// A character of a sentence, a code span, or an HTML entity. A sentence does not extend over a
-    /// semicolon or the end of a paragraph, which Moodle's download turns into three spaces.
+    /// Matches one character, code span or HTML entity within a sentence. A sentence ends at a semicolon or
+    /// at the end of a paragraph. Moodle's download turns the end of a paragraph into three spaces.
     private static let unit = #"(?>`[^`\n]*`|&#?\w+;|(?!   |</p>|<br)[^;\n\r])"#
     private static let end = #"(?:[.!?](?=[\s;<]|$)|[。！？]|(?=;|   |</p>|<br|[\n\r]|$))"#
     private static let sentence = "\(unit)+?\(end)"
@@ -18,10 +18,10 @@ package enum EarlierFeedback {
     private static let step = #"(?:step \d+|第 \d+ 步)"#
     private static let steps = #"(?:steps \d+ to \d+|第 \d+ 至 \d+ 步)"#
     private static let lostPoints = #"(?: \(-\d+\): |（-\d+ 分）：)"#
-    /// The name of the lab, which comes first if several labs or an exam's tasks were graded.
+    /// Matches the lab's name, which precedes a reason if several labs or an exam's tasks were graded.
     private static let lab = #"(?:[\w.]+-[\w.-]+: )?"#
 
-    /// The beginnings of the sentence that follows a goal's name, and describes the cluster.
+    /// The possible beginnings of the sentence that follows a goal's name and describes the cluster.
     private static let findings = [
         #" There is no [\w ]+ `"#, " At one point, the ",
         #" The [\w ]+ `[^`]+` (?:has|runs|still)"#,
@@ -43,7 +43,7 @@ package enum EarlierFeedback {
         "(?:not reached: |尚未达成：)\(sentence)(?:\(moment)|(?=\(findings))\(sentence))?",
     ].joined(separator: "|")
 
-    /// The feedback on a file as a whole.
+    /// Matches the feedback on a whole file.
     private static let wholeFile = [
         "(?:this is no proof|a copied text cannot be judged for a drill, a moment or a scenario); "
             + "hand in the file that `[^`]*` writes",
@@ -54,8 +54,8 @@ package enum EarlierFeedback {
             + "|the replay differs from the proof here: |重放结果从此处起与证明不符：)\(sentence)",
     ].joined(separator: "|")
 
-    /// Matches one reason, with the separators around it. A teacher may write "step 4 (-2): late"
-    /// too, so a step without its title needs a known reason.
+    /// Matches one reason, with the separators around it. A teacher may also write "step 4 (-2):
+    /// late", so a step without a title matches only if a known reason follows.
     private static let pattern =
         "(?:; )?(\(lab)(?:(?:\(step)\(title)?|\(steps))\(lostPoints)(?:\(knownReasons))"
         + "|\(step)\(title)\(lostPoints)\(sentence)|\(wholeFile)))(?:; )?"

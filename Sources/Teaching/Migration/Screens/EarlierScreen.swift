@@ -23,7 +23,7 @@ enum EarlierScreen {
         return lines == stored ? text : lines.joined(separator: "\n") + "\n"
     }
 
-    /// Returns `text` with today's reply of `partition` in place of that of releases up to 5.
+    /// Replaces the reply that `partition` gave in releases up to 5 with the current reply.
     static func reworded(_ text: String) -> String {
         text.replacing("the network is parted: ", with: "the network is partitioned: ")
     }

@@ -43,7 +43,7 @@ struct StampedScreen {
         rows = ScreenRows(copied)
     }
 
-    /// Returns the label with those labs among `names` for which the text has the first stamp of an attempt.
+    /// Returns a label that lists each lab in `names` for which the text contains the first stamp of an attempt.
     func label(among names: [String]) -> HandInLabel {
         let encoded = rows.encodedStamps
         var label = HandInLabel()

@@ -75,7 +75,7 @@ struct EarlierSession {
 
     // MARK: - The puzzle of lab 43
 
-    /// Also removes the safeguard `own-writes` from the stored puzzle. It would block the stored moves.
+    /// Makes the stored puzzle also disable the safeguard `own-writes`, which would otherwise block the stored moves.
     private static func removingOwnWrites(_ entry: InputLogEntry) -> InputLogEntry {
         guard case .labFile(let path, let contents) = entry.input,
             path == "/root/too-many-pods.yaml"

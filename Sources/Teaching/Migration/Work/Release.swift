@@ -37,6 +37,7 @@ struct Release {
     /// against the goals that the lab had then.
     var hasSeals: Bool { number >= 4 }
 
-    /// Whether the profile of a session must equal today's. Release 4 made the nodes of the Killercoda profiles smaller.
+    /// Whether a session's profile must equal the current profile. Earlier profiles differ, because
+    /// release 4 made the nodes of the Killercoda profiles smaller.
     var requiresCurrentProfile: Bool { number >= 4 }
 }

@@ -21,8 +21,8 @@ package struct CommandFollower {
         package var terminal: String
         /// Whether the command was typed at a shell on the master.
         package var isAtHost: Bool
-        /// Whether the command may have changed something. The value becomes false if the finished
-        /// command turns out to have only read, or to be a move that was refused.
+        /// Whether the command may have changed something. The value becomes false when the command
+        /// finishes, if it was read-only or was a refused move.
         package var mayHaveChanged = true
 
         /// Whether the command ends Kubarium: `exit` or Ctrl-D in the first terminal's shell on the
@@ -32,7 +32,7 @@ package struct CommandFollower {
                 && (!isLine || ["exit", "quit", "logout"].contains(text.trimmed))
         }
 
-        /// Whether the command is a line for a shell or a program that may have changed something.
+        /// Whether the command is a line for a shell or a program, and may have changed something.
         fileprivate var isChanging: Bool { !isOwn && isLine && mayHaveChanged && !isQuit }
     }
 
@@ -52,7 +52,7 @@ package struct CommandFollower {
     }
 
     package private(set) var marks: [Mark] = []
-    /// How many of the `marks` are lines for a shell or a program that may have changed something.
+    /// How many of the `marks` are lines for a shell or a program, and may have changed something.
     package private(set) var changingCommands = 0
     private var pending: [String: Pending] = [:]
 

@@ -13,7 +13,7 @@ package enum Excess: Hashable, Sendable {
     /// grading may time out.
     case work
 
-    /// The most bytes that `submit --name` may add to a proof.
+    /// The maximum number of bytes that `submit --name` may add to a proof.
     private static let nameBytes = 1000
     private static let start = Simulation(seed: 0).now
 

@@ -1,7 +1,7 @@
 import Labs
 import Session
 
-/// Takes a finished step's points back while one of its lasting goals does not hold.
+/// Withdraws a finished step's points while one of its goals with a `lasts:` line does not hold.
 extension LabProgress {
     /// Checks the lasting goals of the finished steps, and returns a note for each step that has
     /// lost or regained its points.

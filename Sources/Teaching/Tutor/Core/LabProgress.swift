@@ -166,8 +166,8 @@ package final class LabProgress: Sendable {
         ledger.book.noteSeen(step, of: lab)
     }
 
-    /// The progress object that receives the learner's commands: the object of the optional steps
-    /// once the learner has opened those steps, and otherwise `self`.
+    /// The progress object that receives the learner's commands. This is `self` until the learner
+    /// opens the optional steps, and afterwards the progress object of those steps.
     package var active: LabProgress { state.value.optional ?? self }
 
     /// Opens the optional steps of a lab that is done.
@@ -200,8 +200,8 @@ package final class LabProgress: Sendable {
         }
     }
 
-    /// Returns `answer yes` for the line `yes`, and likewise for a no, if the current question asks
-    /// for yes or no. Returns nil for any other line.
+    /// If the current question asks for yes or no, turns a line such as `yes` or `no` into an
+    /// `answer` command. Returns nil for any other line.
     package func answerCommand(for line: String) -> String? {
         quiz.questions.isYesOrNo(line.trimmed) ? "answer " + line.trimmed : nil
     }

@@ -1,8 +1,8 @@
 package import Labs
 package import Session
 
-/// The `Quiz` of the open lab. Whether the first answer to a question was right is stored in the
-/// `HelpLog`, so that `undo` does not give the learner a second try.
+/// The `Quiz` of the open lab. The `HelpLog` stores whether the first answer to each question was
+/// right, so that `undo` does not give the learner a second try.
 package final class LabQuiz {
     /// Which questions are open, and what was answered.
     package private(set) var questions: Quiz

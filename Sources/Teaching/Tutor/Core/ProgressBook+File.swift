@@ -1,7 +1,7 @@
 import FoundationEssentials
 import Session
 
-/// The file `progress.json`, which is the same on every machine:
+/// Reads and writes `progress.json`, which has the same format on every machine:
 ///
 /// ```
 /// {"kubarium": 1, "labs": {"03-downward-env": {"create": "done", "source": "shown"}},

@@ -82,8 +82,8 @@ package struct ProgressBook: Sendable, Hashable {
         lab.questions.count { understood[lab.name]?.contains($0.name) == true }
     }
 
-    /// The lab's questions that were answered wrongly. A question is left out once any attempt has
-    /// answered it right at the first try.
+    /// The lab's questions that were answered wrongly. A question is left out if its first answer
+    /// was correct in any attempt.
     package func missedQuestions(in lab: Lab) -> [LabQuestion] {
         let names: Set<String> = (mistaken[lab.name] ?? []).subtracting(understood[lab.name] ?? [])
         return lab.questions.filter { names.contains($0.name) }

@@ -28,7 +28,7 @@ package enum PromptAction: Equatable {
     case typeSolution
     /// Remembers for later attempts that the solution of the named step was shown.
     case noteSolution(String)
-    /// Says how to hand in the lab that has just been finished, and what to do next.
+    /// Tells the learner how to hand in the lab that has just been finished, and what to do next.
     case endLab
     /// Says again how to hand in the lab, if it is finished.
     case repeatHandIn

@@ -129,8 +129,8 @@ package struct RewindPlanner {
             .reversed().map { InputLogEntry(instant: target.instant, input: $0.input) }
     }
 
-    /// Returns the change by an outside client that `undo` should revert. Returns nil if `undo`
-    /// should revert the typed command at entry `typed` instead.
+    /// Returns the outside client's change that `undo` should revert. Returns nil if `undo` should
+    /// revert the typed command at entry `typed` instead.
     private func outsideChange(after typed: Int?) -> OutsideCalls.Change? {
         let first = typed ?? firstUndoable
         var changes = session.calls.changes.filter { $0.entry >= first }.sorted {

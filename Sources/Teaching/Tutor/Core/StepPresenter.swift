@@ -18,7 +18,8 @@ package enum StepPhase: String, Sendable {
 ///  predict ───────────────▶ work ────────────▶ see ──────────────▶ predict of the next step
 /// ```
 /// **Invariants**
-/// 1. Only the presentation pauses. A command counts for the scorecard's open step even if that step is not shown yet.
+/// 1. Only the presentation pauses. A command is checked against the scorecard's open step even
+///    before that step is shown.
 /// 2. No text is skipped. If a step is finished before it was shown, its text is shown at that moment.
 /// 3. A reached goal is reported once, and only after the step's task has been shown. A guard (a
 ///    condition that must stay true) is reported whenever it breaks or is repaired.
@@ -105,7 +106,7 @@ package struct StepPresenter {
             .filter { !isGivenUp && !$1.isGuard && !reportedGoals.contains($0) }.map(\.element.name)
         let scene = step.scene.map { [TutorEvent.scene($0)] } ?? []
         let result = scene + predictionResult + .lesson(step.explanation)
-        // Do not pause if there is no result to read, or if the lab's end follows.
+        // Do not pause if there is no result to read, or if this was the last step.
         let isRead = !result.isEmpty && place + 1 < stepCount
         let isWatched = hasFilms && !step.isJudgedOnRequest
         phase = waits && (isRead || isWatched) ? .see : .work

@@ -2,8 +2,8 @@ import Phrases
 import Session
 import Simulation
 
-/// Caches the outcomes of a lab's tests in one session, because each test needs a copy of the
-/// cluster. An outcome is valid until the learner may have changed something, or types `check`.
+/// Caches the outcomes of a lab's tests in one session, because each test needs a copy of the cluster. An
+/// outcome is valid until the learner may have changed something, or until the learner types `check`.
 ///
 /// - Invariant: A recorded check never reuses the outcome of an unrecorded check (a "peek").
 struct TestResults {

@@ -13,12 +13,13 @@ package enum ClosingEntry: String {
     case review = "review after the end"
 }
 
-/// How prompt words behave in a lab that has `refusals`, and in a review, which lifts them.
+/// Handles prompt words in a lab that refuses some of them (`refusals`), and in a review, where none are refused.
 extension TutorCore {
-    /// Whether the learner must not see if the step is done, because the lab refuses `check`.
+    /// Whether the lab refuses `check`, so that the learner must not see whether the step is done.
     package var isBlind: Bool { progress.lab?.refusals[.check] != nil && !isInReview }
 
-    /// Returns the reply to `request` if the lab refuses it, or if a review answers it in its own way.
+    /// Returns the reply to `request` if the lab refuses the request, or if the request has a
+    /// special reply during a review.
     func refusalOrReviewReply(to request: PromptRequest) -> [TutorEvent]? {
         guard let lab = progress.lab, let drill = lab.drill else { return nil }
         let asksForHint = request.word == .check && request.arguments == [PromptWord.hint.rawValue]

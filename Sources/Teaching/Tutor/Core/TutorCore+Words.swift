@@ -85,7 +85,7 @@ extension TutorCore {
         }
     }
 
-    /// `task`: the lab's title, the position in the lab, and the text of the open step.
+    /// Implements `task`, which shows the lab's title, the position in the lab, and the text of the open step.
     package func task(in view: any ClusterView, hasJustCome: Bool = false) -> [TutorEvent] {
         guard progress.lab != nil else { return .note(texts.noLab) }
         return progress.active.task(texts, in: view, hasJustCome: hasJustCome) + [
@@ -93,7 +93,7 @@ extension TutorCore {
         ]
     }
 
-    /// `task --all`: the task, its goals, and everything that must stay unchanged.
+    /// Implements `task --all`, which shows the task, its goals, and everything that must stay unchanged.
     private func allDemands() -> [TutorEvent] {
         guard let lab = progress.lab else { return .note(texts.noLab) }
         guard let step = progress.active.step else { return .note(texts.nothingOpen) }
@@ -166,7 +166,7 @@ extension TutorCore {
         return answer == nil ? nil : .note(texts.solutionIsWithheld)
     }
 
-    /// `solution`: the commands that solve the open step from its start.
+    /// Implements `solution`, which shows the commands that solve the open step from its start.
     private func solution() -> [TutorEvent] {
         withSolution { step, commands, points in
             guard !commands.isEmpty || !step.solutionText.isEmpty else { return nil }

@@ -31,8 +31,7 @@ package final class TutorCore {
     /// A lab that is already loaded. If the recording opens a lab with the same name, this lab is
     /// used instead of the library's lab.
     package var known: Lab?
-    /// If true, a goal's value that appeared only in an output longer than a screen counts only
-    /// after the learner types the value with `answer`.
+    /// If true, a value in an output longer than a screen reaches a goal only after the learner types it with `answer`.
     ///
     /// False during the grading of text copied from a terminal, or of a proof without a `Seal`.
     package var asksForAnswers = true
@@ -46,7 +45,7 @@ package final class TutorCore {
     /// Whether a step was credited from an earlier attempt without being solved on this cluster. If
     /// so, the objects that the step creates may be missing.
     package private(set) var hasPassedStep = false
-    /// Whether the learner is reviewing work whose time is over.
+    /// Whether the learner is reviewing work after its deadline.
     package private(set) var isInReview = false
     /// How many inputs from clients outside Kubarium, such as a real kubectl, have been checked
     /// against the lab's goals.
@@ -337,7 +336,7 @@ package final class TutorCore {
         if command?.isOwn == false, result.exitCode ?? 0 != 0 {
             events += stumble(.error, over: result.output, at: ended.step)
         }
-        // The lab's events come last, because they may end with a task or a question.
+        // Put the lab's events last, because they may end with a task or a question.
         events += .of(TutorEvent.notes, gapReporter.remarks(on: ended, at: terminal)) + news
         noteStart()
         if terminal.hasEnded, !name.isEmpty { session.control.terminal = "" }

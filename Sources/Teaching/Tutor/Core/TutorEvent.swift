@@ -29,7 +29,7 @@ package enum TutorEvent {
     case goalsChanged([Checklist.Item])
     /// The step with this index is done. `goals` names its goals that have not been reported yet.
     case stepDone(Int, of: Lab, goals: [String])
-    /// The drawing that explains the step which has just been done.
+    /// The diagram that explains the step that has just been finished.
     case scene(SceneName)
     /// The lesson pauses in this phase until Enter or a command.
     case pause(StepPhase)

@@ -5,14 +5,14 @@ import Phrases
 import Session
 import Simulation
 
-/// Gives `check` the diagnosis of `why` for a goal that is not met.
+/// Supplies `check` with the diagnosis that `why` would give for an unmet goal.
 ///
 /// The finder sends no requests and uses no simulated time, so it does not affect the session.
 struct CauseFinder {
     /// What `why` knows about an open goal.
     struct Cause {
         let lines: [String]
-        /// True if the cause concerns the goal's own object, so that the lab's fixed advice is left out.
+        /// True if the cause concerns the goal's own object. The lab's fixed advice is then left out.
         let replacesAdvice: Bool
     }
 
@@ -51,13 +51,13 @@ struct CauseFinder {
         ]
     }
 
-    /// Why the API server refused a request of the last command: a write, or a read that got 403.
+    /// Why the API server refused a request of the last command. Only writes, and reads that got 403, are considered.
     private var refusal: String? {
         guard let effects = last?.result.record.ownEffects,
             let exchange = Exchange.lastFailed(in: session.simulation),
             case .request(let request)? = exchange.failure,
             request.isWrite || request.effect.status == 403,
-            // The advice right after the command has already explained 404 and 409.
+            // Skip 404 and 409, which the advice printed after the command has already explained.
             ![404, 409].contains(request.effect.status),
             effects.contains(where: { effect in
                 if case .request(let sent) = effect.action { sent == request.effect } else { false }

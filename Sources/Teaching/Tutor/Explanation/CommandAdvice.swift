@@ -12,9 +12,9 @@ struct CommandAdvice {
     private let commandRun: CommandRun?
     private let texts: Texts
 
-    /// The most reasons to show. A learner would not read more.
+    /// The maximum number of reasons to show. A learner would not read more.
     private static let mostReasons = 3
-    /// The most characters in a quoted line. A longer line would wrap, and misplace the `^` below it.
+    /// The maximum number of characters in a quoted line. A longer line would wrap, and misplace the `^` below it.
     private static let longestQuotation = 68
 
     /// - Parameter scorecard: The open lab's scorecard, in its state before the command was
@@ -87,7 +87,7 @@ struct CommandAdvice {
         return .forgottenNamespace(namespace, hasCreated: status == 201)
     }
 
-    /// Quotes the manifest line of the first reason that has one, with a mark below the mistake.
+    /// Finds the first reason that refers to a manifest line, and quotes that line with a mark below the mistake.
     ///
     /// ```
     /// 3 |   price: 11

@@ -10,10 +10,10 @@ import Transcript
 package struct ErrorReader {
     private let commandRun: CommandRun
 
-    /// The most errors that are read from one output. The limit saves time: explaining an error may
-    /// require parsing a whole manifest, and only a few explanations are shown.
+    /// The maximum number of errors that are read from one output. The limit saves time: explaining
+    /// an error may require parsing a whole manifest, and only a few explanations are shown.
     private static let mostReasons = 12
-    /// The most characters of the API server's message that an explanation quotes.
+    /// The maximum number of characters that an explanation quotes from the API server's message.
     private static let longestCause = 320
 
     package init(_ commandRun: CommandRun) { self.commandRun = commandRun }
@@ -63,7 +63,8 @@ package struct ErrorReader {
         "‘": "'", "’": "'", "\u{3000}": "' '",
     ]
 
-    /// Recognizes a character of `asciiForms`, except in quotes, in a comment, or next to Chinese text.
+    /// Recognizes a character from `asciiForms` in the command, unless it is in quotes, in a
+    /// comment, or next to Chinese text.
     private var fullWidth: Reason? {
         guard !commandRun.typed.isOwn, let line = commandRun.typed.input.first else { return nil }
         let characters = Array(line)
@@ -234,8 +235,7 @@ package struct ErrorReader {
 
     private func kubectl(_ line: String) -> Reason? {
         if let word = between(line, "unknown command \"", "\"") {
-            // Read the program's name from the message, which all programs that use the library
-            // Cobra print.
+            // Read the program's name from the message. All programs that use the Cobra library print this message.
             let program = between(line, "\" for \"", "\"") ?? "kubectl"
             let known = program == "kubectl" ? KubectlCommand.commandNames : []
             return .unknownVerb(word, of: program, near: nearest(word, known))

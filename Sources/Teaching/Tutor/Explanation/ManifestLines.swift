@@ -10,8 +10,8 @@ struct ManifestLines {
     struct Entry: Equatable {
         /// The field's path as the API server writes it, such as `spec.containers[0].image`.
         var path: String
-        /// The path with the names of list items instead of their positions, as in `spec.containers[main].image`. So
-        /// the order of named items does not matter.
+        /// The path with the names of list items instead of their positions, as in
+        /// `spec.containers[main].image`. This makes the order of named items irrelevant.
         var key: String
         /// The field's value. Empty for a field that only contains other fields.
         var value: String
@@ -48,7 +48,7 @@ struct ManifestLines {
 
     /// The first field at or below `path` whose value YAML reads as a number or a boolean.
     ///
-    /// - Parameter path: Without list indices, as Go's messages have it.
+    /// - Parameter path: A path without list indices, as in Go's error messages.
     func unquotedScalar(below path: String) -> Entry? {
         entries.first { entry in
             (entry.path.replacing(/\[\d+\]/, with: "") + ".").hasPrefix(path + ".")

@@ -7,8 +7,7 @@ package enum Reason: Hashable, Sendable {
     case slip(Slip)
     /// No program has this name. `near` lists similar names.
     case unknownCommand(String, near: [String])
-    /// A prompt word such as `hint` that works only on the master was typed elsewhere, for example
-    /// in a container.
+    /// A prompt word that works only on the master, such as `hint`, was typed elsewhere, for example in a container.
     case wordOfHost(String)
     /// A prompt word must be alone on its line, but was combined with shell syntax such as `;` or
     /// `|`.
@@ -42,17 +41,17 @@ package enum Reason: Hashable, Sendable {
     case execWithoutDashes
     /// A name was given without a kind, as in `kubectl describe hello`.
     case missingKind(verb: String, name: String)
-    /// `kubectl create web.yaml`: a manifest without `-f`.
+    /// A manifest was given without `-f`, as in `kubectl create web.yaml`.
     case fileWithoutFlag(verb: String, file: String)
     /// The command tried to change an immutable field of a pod.
     case immutablePod(String, namespace: String?)
-    /// A change to a field that is fixed when its object is created.
+    /// The command tried to change a field that is immutable once its object exists.
     case immutableField(String, kind: String, name: String, namespace: String?)
     /// The program named by `of`, such as kubectl, has no subcommand of this name.
     case unknownVerb(String, of: String, near: [String])
     case unknownResource(String, near: [String])
     case unknownFlag(String)
-    /// A subcommand of `etcdctl snapshot` was used that has moved to etcdutl in etcd 3.6.
+    /// The command used a subcommand of `etcdctl snapshot` that moved to etcdutl in etcd 3.6.
     case movedToEtcdutl(String)
     /// The API server reported an error such as `pods "x" not found`. `kind` is singular.
     case noSuchObject(kind: String, name: String)

@@ -3,8 +3,8 @@ import Phrases
 
 /// The English and Chinese sentences that describe common mistakes.
 extension Texts {
-    /// Returns the lines that `check` prints if the mistake `slip` is why a goal is unmet. The
-    /// lines say what is wrong and what to do.
+    /// Returns the lines that `check` prints if a goal is unmet because of `slip`. The lines say
+    /// what is wrong and what to do.
     package func lines(_ slip: Slip) -> [String] {
         switch slip {
         case .otherNamespace(let object, let found):

@@ -18,8 +18,7 @@ struct Application {
     /// Where an object comes from.
     struct Origin {
         let file: String
-        /// Whether the user's manifest has `metadata.namespace`. A suggested patch has it only if
-        /// the manifest does.
+        /// Whether the user's manifest has `metadata.namespace`. If not, a suggested patch omits the field too.
         let namesNamespace: Bool
     }
 

@@ -76,7 +76,7 @@ struct KeptData {
 extension Workload {
     var mayKeepData: Bool { item.kind == .statefulSet || data.isDatabase || !data.volumes.isEmpty }
 
-    /// Whether, during a rollout, the new pod starts while the single old pod still uses its
+    /// Whether a rollout starts the new pod while the workload's only old pod still uses the
     /// volume. This happens with every strategy except `Recreate`.
     var overlapsOnVolume: Bool {
         item.kind == .deployment && replicas == 1 && !data.volumes.isEmpty && !hasRecreate

@@ -49,8 +49,8 @@ enum KnownDatabases {
 
     static func hasPort(_ port: Int) -> Bool { ports.contains(port) }
 
-    /// Whether the name of `image` ends with that of a database or a broker: `team/orders-mysql8:3` and `mssql/server`
-    /// do, but `mongo-express` and `kafka-consumer` do not.
+    /// Whether the name of `image` ends with the name of a database or a broker. True for
+    /// `team/orders-mysql8:3` and `mssql/server`, but false for `mongo-express` and `kafka-consumer`.
     static func hasImage(_ image: String) -> Bool {
         let name = product(in: image)
         // Also accept any name that ends with "db", such as MariaDB, MongoDB and InfluxDB.

@@ -13,7 +13,7 @@ enum Restriction: String, Codable, CaseIterable {
 extension Workload {
     var hasRecreate: Bool { item.spec["strategy"]["type"] == "Recreate" }
 
-    /// Nil if a patch may add a pod.
+    /// Why a patch must not add a pod to this workload; nil if a patch may add one.
     var restriction: Restriction? { mayKeepData ? .data : hasRecreate ? .recreate : nil }
 
     /// Whether the workload has one pod, and must not get a second one.

@@ -3,8 +3,7 @@ import Diagnosis
 import Phrases
 import Simulation
 
-/// Something that the report has rows for: a Service, or a workload that is behind none of the
-/// tested Services.
+/// The subject of rows in the report: a Service, or a workload that no tested Service selects.
 struct Target {
     /// The Service, or the workload.
     let item: Item
@@ -36,7 +35,7 @@ extension Item {
 /// Decides for each Service whether it gets test requests, needs no test, or cannot be tested in
 /// the simulation.
 struct ServiceSelection {
-    /// The Services that get test requests, followed by the workloads that none of them selects.
+    /// The Services that get test requests, followed by the workloads that none of those Services selects.
     private(set) var targets: [Target] = []
     /// The Services and ports that get no test requests, each with the reason, such as "db (not
     /// chosen)".
@@ -155,9 +154,8 @@ struct ServiceSelection {
             "它把请求发往端口 \(port)，但 \(title) 没有声明这个端口。请修正 Service；如果程序确实监听该端口，请声明它。")
     }
 
-    /// Whether a Service that selects no pod probably has a mistake in its selector. That is
-    /// assumed if a workload without a Service declares the target port, and has the selector's
-    /// label keys with other values.
+    /// Whether a Service that selects no pod probably has a mistake in its selector. That is assumed if some workload
+    /// has no Service, declares the target port, and has the selector's label keys with different values.
     private static func hasWrongSelector(_ target: Target, in application: Application) -> Bool {
         guard application.foreignItems.isEmpty else { return false }
         return application.workloads.contains { workload in

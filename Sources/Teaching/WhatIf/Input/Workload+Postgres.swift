@@ -13,7 +13,7 @@ extension Workload {
                 image.repository.hasSuffix("/library/postgres"), container["command"] == nil
             else { return false }
             let major = Int(image.tag.prefix(while: \.isNumber))
-            // A tag such as `latest` or `alpine` has the newest release, unless a digest pins another.
+            // Assume that a tag such as `latest` or `alpine` means the newest release, unless a digest pins the image.
             let isNew = major.map { $0 >= 18 } ?? (image.digest == nil)
             let hasOldMount = container.list("volumeMounts").contains {
                 $0.text("mountPath").split(separator: "/") == ["var", "lib", "postgresql", "data"]

@@ -115,8 +115,8 @@ struct Workload {
         serves(service) && (isSingle || memberLabels(namedBy: service).isEmpty)
     }
 
-    /// Returns the labels that a StatefulSet adds to the one pod whose name or index is in the
-    /// selector of `service`. Empty if the workload has no such pod.
+    /// If `service` selects one pod of a StatefulSet by name or index, returns the labels that the
+    /// StatefulSet adds to that pod. Empty if the workload has no such pod.
     private func memberLabels(namedBy service: Item) -> [String: String] {
         let nameKey = "statefulset.kubernetes.io/pod-name"
         let indexKey = "apps.kubernetes.io/pod-index"

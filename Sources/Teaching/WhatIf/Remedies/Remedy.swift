@@ -53,8 +53,8 @@ enum Remedy: String, CaseIterable {
         }
     }
 
-    /// A caveat that the user must check before applying the remedy, because the manifests do not
-    /// show whether it applies.
+    /// A condition that the user must check before applying the remedy, because the manifests do
+    /// not show whether it holds.
     var condition: Phrase? {
         switch self {
         case .replicas:

@@ -120,7 +120,7 @@ extension Restriction {
         }
     }
 
-    /// The sentence that follows "No findings." if such outages remain.
+    /// The sentence that follows "No findings." if outages remain because of this restriction.
     var remainder: Phrase {
         switch self {
         case .data:

@@ -78,7 +78,7 @@ extension Report {
 
     private func cells(_ row: Row) -> [String] {
         let impact = row.impact
-        // A patch for another event can also remove this outage. Do not call it unavoidable then.
+        // Do not call the outage unavoidable if a patch for another event has removed it.
         let isRemoved = impact.obstacle == nil && row.patched?.hasTrouble == false
         var cause = isRemoved ? .list(impact.causes.map(\.label)) : Self.labels(of: impact)
         if let patched = row.patched,

@@ -26,7 +26,7 @@ struct Unjudged {
         }.map { Unjudged(subject: $0.name, reason: reason) }
     }
 
-    /// Returns an entry for each target whose old and new pod write to the same volume during a
+    /// Returns an entry for each target whose old and new pods write to the same volume during a
     /// rollout. Only the user knows whether the application in the pods tolerates that.
     static func sharedVolumes(behind targets: [Target]) -> [Unjudged] {
         let reason = Phrase(

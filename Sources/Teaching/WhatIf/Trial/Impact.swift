@@ -42,7 +42,7 @@ struct Impact: Codable {
     var failed = 0
     /// Whether the Service had not recovered when the simulation ended.
     var isLasting = false
-    /// The reason why no patch against the outage is safe, if there is one.
+    /// Why no patch can safely prevent the outage; nil if there is no such reason.
     var restriction: Restriction?
     /// Whether the target had several pods before the event, and all were on one node.
     var isPacked = false
@@ -65,7 +65,7 @@ struct Impact: Codable {
 
     var hasTrouble: Bool { obstacle != nil || !causes.isEmpty }
 
-    /// Why the outage is not a finding; nil without an outage or a restriction.
+    /// The restriction that keeps the outage from being a finding; nil if there is no outage or no restriction.
     var outageRestriction: Restriction? { hasTrouble ? restriction : nil }
 
     /// The value of `--open` that shows this impact, such as `web:rollout`.

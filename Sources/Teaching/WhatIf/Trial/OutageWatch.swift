@@ -11,7 +11,7 @@ import Simulation
 ///   rule to pod   there ─────────┼──────┐ removed
 ///                                 ◀────▶ outage: 50 ms, which requests at 100 ms may miss
 /// ```
-/// The watch inspects every change of the network but changes nothing, so a replay without it behaves the same.
+/// The watch inspects every change of the network but changes nothing, so a replay without the watch behaves the same.
 final class OutageWatch: Sendable {
     /// The outages of one Service.
     struct Record: Sendable {
@@ -26,7 +26,7 @@ final class OutageWatch: Sendable {
         private var problems: Set<Problem> = []
         private var current = Duration.zero
 
-        /// Notes that `problems` exist from `now` on.
+        /// Records that `problems` exist starting at `now`.
         fileprivate mutating func note(_ problems: Set<Problem>, at now: SimulatedInstant) {
             extend(to: now)
             self.problems = problems

@@ -90,8 +90,8 @@ struct TrialManifest {
                 spec.editEach("ports") { $0.remove("nodePort") }
             }
         case .networkPolicy:
-            // Test requests stand for a client that the policy admits. So remove the policy's
-            // limits on sources, and keep its limits on ports.
+            // Test requests represent a client that the NetworkPolicy admits. So remove the
+            // policy's limits on sources, and keep its limits on ports.
             value.edit(["spec"]) { $0.editEach("ingress") { $0.remove("from") } }
         case .claim:
             let storage = application.claims.storage(ofClaim: item.name, in: item.namespace)
@@ -189,7 +189,7 @@ struct TrialManifest {
     /// Replaces `volume` with an `emptyDir`. Two kinds of volume are kept: those that the kubelet
     /// creates itself, such as a ConfigMap, and claims that tie the pod to a node.
     private func provide(_ volume: inout Value, for workload: Workload) {
-        // The trial's nodes have no huge pages.
+        // Remove `medium`, because the trial's nodes have no huge pages.
         volume.edit(["emptyDir"]) { $0.remove("medium") }
         if KeptData.kubeletKinds.contains(where: { volume[$0] != nil }) { return }
         if let claim = volume["persistentVolumeClaim"]["claimName"].string,

@@ -1,3 +1,4 @@
+import CStandard
 import Cluster
 import Diagnosis
 import Etcd
@@ -49,15 +50,6 @@ struct RaftMap {
                 "这个集群的 etcd 只有一个成员。要体验多个成员，请打开实验 23。"))
     }
 
-    /// The sum of the Taylor series, since the standard library has no trigonometry.
-    private static func cos(_ angle: Double) -> Double {
-        var sum = 1.0
-        for power in stride(from: 40.0, to: 0, by: -2) {
-            sum = 1 - sum * angle * angle / (power * (power - 1))
-        }
-        return sum
-    }
-
     /// The place of one of `count` things on an ellipse that fills `box`, clockwise from the top.
     static func place(_ index: Int, of count: Int, in box: Rect) -> Point {
         guard count > 2 else { return count == 1 ? box.centre : index == 0 ? box.left : box.right }
@@ -65,7 +57,7 @@ struct RaftMap {
         // With an odd count no place is at the very bottom, so the others move down to fill the box.
         let lowest = count.isMultiple(of: 2) ? 1 : cos(Double.pi / Double(count))
         return Point(
-            box.centre.x + Int((cos(angle - .pi / 2) * Double(box.width) / 2).rounded()),
+            box.centre.x + Int((sin(angle) * Double(box.width) / 2).rounded()),
             box.y + Int(((1 - cos(angle)) / (1 + lowest) * Double(box.height)).rounded()))
     }
 

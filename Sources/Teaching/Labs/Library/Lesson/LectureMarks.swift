@@ -21,7 +21,7 @@ package struct LectureMarks: Sendable, Hashable {
     package private(set) var after: String?
     /// The texts of the `show:` lines.
     package private(set) var shown: [String] = []
-    /// The number of hops at the start of the step's animation that each wait for a key press.
+    /// How many hops at the start of the step's animation wait for a key press.
     package private(set) var hops = 0
     package private(set) var scene: SceneName?
     /// The `before:` and `after:` sentences that have no Chinese translation in a `zh:` line.
