@@ -85,7 +85,6 @@ struct InteractiveSessionTests {
         let log = try #require(page.labSession.session.home.contents(of: "log"))
         #expect(log.contains(Array("\na\n".utf8)))
         #expect(replay.session.home.contents(of: "log") == log)
-        #expect(replay.session.simulation.jobs == simulation.jobs)
     }
 
     @Test("an editor opens after a switch of terminals, and can finish while the clock is paused")

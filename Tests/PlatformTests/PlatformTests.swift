@@ -12,7 +12,7 @@ struct PlatformTests {
         let child = try #require(
             Spawn.inNewSession(
                 ["/bin/sh", "-c", "read line <&9; echo $line $WORD >&9"],
-                environment: ["WORD": "two"], passing: ends.other, as: 9, terminal: nil))
+                environment: ["WORD": "two"], passing: ends.other, as: 9))
         close(ends.other)
         #expect(getsid(child) == child)
         #expect(Sockets.send(Array("one\n".utf8), to: ends.own))

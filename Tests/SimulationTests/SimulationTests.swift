@@ -25,6 +25,30 @@ struct SimulationTests {
             log.value == ["a@1.0 seconds", "also a@1.0 seconds", "b@2.0 seconds", "c@3.0 seconds"])
     }
 
+    @Test("an answer that comes late gives the same order and number of jobs as one given at once")
+    func standsStill() {
+        let runs = [false, true].map { isLate in
+            let simulation = Simulation(seed: 1)
+            let log = Confined(simulation, [String]())
+            let deliver = Confined<(@Sendable (String) -> Void)?>(simulation, nil)
+            simulation.spawn("asks") {
+                let answer = await simulation.standStill {
+                    if isLate { deliver.value = $0 } else { $0("answer") }
+                }
+                log.value.append(answer)
+            }
+            simulation.spawn("other") { log.value.append("other") }
+            let start = simulation.now
+            simulation.advance(to: start.advanced(by: .seconds(1)))
+            #expect((simulation.now == start && log.value.isEmpty) == isLate)
+            deliver.value?("answer")
+            simulation.advance(to: start.advanced(by: .seconds(1)))
+            #expect(log.value == ["answer", "other"])
+            return simulation.jobs
+        }
+        #expect(runs[0] == runs[1])
+    }
+
     @Test("a cancelled sleeper wakes at once")
     func cancelledSleeper() throws {
         let simulation = Simulation(seed: 1)

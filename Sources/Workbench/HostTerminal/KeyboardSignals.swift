@@ -18,10 +18,11 @@ package enum KeyboardSignals {
         // Initialize the static flags now, because a signal handler must not.
         _ = takeInterrupt()
         _ = takeResumption()
+        _ = takeSuspension()
         signal(SIGINT) { _ in KeyboardSignals.interrupt.store(true, ordering: .relaxed) }
         signal(SIGCONT) { _ in KeyboardSignals.resumption.store(true, ordering: .relaxed) }
         signal(SIGQUIT, SIG_IGN)
-        signal(SIGTSTP, SIG_IGN)
+        signal(SIGTSTP) { _ in KeyboardSignals.suspension.store(true, ordering: .relaxed) }
     }
 
     /// Whether Ctrl-C was pressed and nobody has taken it yet. Cheap enough for each step of a run.
@@ -32,14 +33,12 @@ package enum KeyboardSignals {
     /// Whether the process was stopped and has been resumed since the last call.
     package static func takeResumption() -> Bool { resumption.exchange(false, ordering: .relaxed) }
 
-    /// Records Ctrl-Z while `body` runs; readline would stop the process for it.
-    package static func hearingSuspension(_ body: () -> Void) {
+    /// Ignores Ctrl-Z while `body` runs, because readline would stop the process for it.
+    package static func ignoringSuspension<Result>(_ body: () -> Result) -> Result {
+        let former = signal(SIGTSTP, SIG_IGN)
         _ = takeSuspension()
-        let former = signal(SIGTSTP) { _ in
-            KeyboardSignals.suspension.store(true, ordering: .relaxed)
-        }
         defer { signal(SIGTSTP, former) }
-        body()
+        return body()
     }
 
     package static func takeSuspension() -> Bool { suspension.exchange(false, ordering: .relaxed) }

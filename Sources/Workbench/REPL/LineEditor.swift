@@ -94,7 +94,9 @@ final class LineEditor {
         setIdleInterval()
         creadline_erase_empty_line(0)
         isInReadline = true
-        let text = isSecret ? creadline_read_without_echo(prompt) : readline(prompt)
+        let text = KeyboardSignals.ignoringSuspension {
+            isSecret ? creadline_read_without_echo(prompt) : readline(prompt)
+        }
         isInReadline = false
         defer { free(text) }
         let isAbandoned = self.prompt.take() == nil

@@ -67,14 +67,10 @@ package final class TerminalFrontend: @preconcurrency Frontend {
             case .keys:
                 let keys = keyboard.readKeys(within: session.timeUntilTick)
                 if keys == [] { tick() } else { send(keys.map { .keys($0) } ?? .closed) }
-            case .commandRunning:
-                KeyboardSignals.hearingSuspension {
-                    while case .commandRunning(let skipsWait) = session.expectation {
-                        usleep(UInt32(session.timeUntilTick.nanoseconds / 1000))
-                        keyboard.eventsDuringCommand(takingEnter: skipsWait).forEach(send)
-                        tick()
-                    }
-                }
+            case .commandRunning(let skipsWait):
+                usleep(UInt32(session.timeUntilTick.nanoseconds / 1000))
+                keyboard.eventsDuringCommand(takingEnter: skipsWait).forEach(send)
+                tick()
             case .ownEditor(let request):
                 let editor = LearnerEditor(workspace: labSession.workspace, texts: labSession.texts)
                 send(.edited(editor.edit(request)))
