@@ -87,7 +87,7 @@ def main():
         if "roleRef" in item:
             lines.append("  grants " + item["roleRef"]["kind"] + " " + item["roleRef"]["name"])
             lines += ["  to " + subject(one) for one in item.get("subjects", [])]
-    print("/// The RBAC objects that every API server creates: facts read off a fresh 1.36 cluster.")
+    print("/// The RBAC objects that every API server creates, as recorded from a fresh 1.36 cluster.")
     print("///")
     print("/// Written by `Scripts/generate/make-bootstrap.py`; `BootstrapPolicyParser` describes the lines.")
     print("enum BootstrapRBACData {")

@@ -221,7 +221,7 @@ struct AccessTests {
         }
     }
 
-    @Test("a kubelet can request tokens for, and evict, only the pods on its own node")
+    @Test("a kubelet can evict pods and request their tokens only on its own node")
     func nodeTokens() throws {
         try TestServer().run { server in
             let pods = "/api/v1/namespaces/default/pods"
@@ -275,7 +275,7 @@ struct AccessTests {
 struct RightsTests {
     private static let group = "/apis/rbac.authorization.k8s.io/v1"
 
-    /// A cluster role with `rules`, bound to a user.
+    /// Creates a cluster role with `rules`, and binds the role to `user`.
     private static func grant(
         _ rules: Value, to user: String, on server: TestServer
     ) async throws {

@@ -206,7 +206,7 @@ struct WebhookTests {
             try await server.create(configMaps, configMap("x"))
             try await Self.configure("mutating", [:], on: server)
             for (method, path, body, status) in [
-                // Rejected by the webhook itself, by the kind's validation, and because the object exists.
+                // The webhook rejects the first request, validation rejects the second, and the third is a duplicate.
                 ("DELETE", configMaps + "/x", nil, 400), ("POST", configMaps, configMap("X"), 422),
                 ("POST", configMaps, configMap("x"), 409),
             ] {
@@ -250,7 +250,7 @@ struct WebhookTests {
 
     /// Simulates slow webhooks. For example, `https://hook/2/refuse` rejects the request after two seconds.
     private final class Slow: WebhookTransport {
-        /// Set before the first call.
+        /// The test must set this property before the first call.
         nonisolated(unsafe) var simulation: Simulation?
 
         func post(
@@ -269,7 +269,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("validating webhooks run in parallel; the first rejection in their order is reported")
+    @Test("validating webhooks run in parallel; the first listed one that rejects is reported")
     func atOnce() throws {
         let transport = Slow()
         try TestServer(webhooks: transport).run { server in

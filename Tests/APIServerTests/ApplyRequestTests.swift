@@ -70,7 +70,7 @@ struct ApplyRequestTests {
                 server, path, "other&force=true", Self.deployment("replicas: 2"))
             #expect(forced.value["spec"]["replicas"].int == 2)
             #expect(forced.value["metadata"]["generation"].int == 3)
-            // A field that is no longer applied returns to its default, regardless of the earlier scale.
+            // A field that is no longer applied returns to its default, not to the value that the scaler set earlier.
             let dropped = try await Self.apply(
                 server, path, "other", Self.deployment("paused: false"))
             #expect(dropped.value["spec"]["replicas"].int == 1)
@@ -94,7 +94,7 @@ struct ApplyRequestTests {
     }
 
     @Test(
-        "scaling to the current number takes no ownership; the earlier manager gets two entries")
+        "scaling to the current count takes no ownership, but splits the owner's entry in two")
     func scaledToTheSame() throws {
         try TestServer().run { server in
             func owners(after scaler: String) async throws -> [String] {
@@ -226,7 +226,7 @@ struct ApplyRequestTests {
         }
     }
 
-    /// Source: a recording of Kubernetes 1.36 and upstream's source for the other messages.
+    /// The messages come from a recording of Kubernetes 1.36, or else from upstream's source code.
     @Test("invalid apply requests are rejected")
     func refused() throws {
         let cases: [(query: String, body: String, code: Int, text: String)] = [

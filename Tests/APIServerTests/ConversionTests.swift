@@ -171,7 +171,7 @@ struct ConversionTests {
         }
     }
 
-    /// Applies `fields` to the Site `a`, and returns the message of a refusal.
+    /// Applies `fields` to the Site `a`. Returns the error message if the request is rejected.
     private static func apply(
         _ server: TestServer, _ version: String, _ fields: String, as manager: String
     ) async throws -> String? {

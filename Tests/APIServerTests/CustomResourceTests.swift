@@ -45,7 +45,7 @@ struct CustomResourceTests {
             ],
         ],
     ]
-    /// Uses a different schema, because versions with equal schemas must have the same selectable fields.
+    /// Differs from `schema`, because versions with equal schemas must have the same selectable fields.
     private static var oldSchema: Value {
         var old = schema
         old["description"] = "A site as it was."

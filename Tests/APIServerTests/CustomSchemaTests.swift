@@ -289,7 +289,7 @@ struct CustomSchemaTests {
         #expect(type.member(named: "metadata")?.shape.member("finalizers") != nil)
     }
 
-    @Test("OpenAPI v2 has a schema's limits, and omits what v2 cannot express")
+    @Test("OpenAPI v2 includes a schema's limits, but omits constructs that v2 cannot express")
     func published() throws {
         let schema: Value = [
             "type": "object", "description": "A site.", "required": ["size", "notes"],

@@ -359,7 +359,7 @@ struct KindRulesTests {
         #expect(found == problem)
     }
 
-    @Test("an unscheduled pod gets no grace period, but is still marked for deletion")
+    @Test("deleting an unscheduled pod marks the pod for deletion with no grace period")
     func gracePeriod() throws {
         let strategy = PodStrategy()
         var pod = try Draft(pod()).object

@@ -84,7 +84,7 @@ struct ManagedFieldsTests {
         }
     }
 
-    @Test("an item without a key clears managedFields; items with the same key are owned as one")
+    @Test("an item without a key clears managedFields; items that share a key count as one item")
     func names() throws {
         try TestServer().run { server in
             let account = try await server.create(

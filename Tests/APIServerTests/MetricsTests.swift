@@ -20,7 +20,7 @@ struct MetricsTests {
                 + "scope=\"resource\",subresource=\"\",verb=\"GET\",version=\"v1\""
             #expect(lines.contains("apiserver_request_total{code=\"200\",\(get)} 2"))
             #expect(lines.contains("apiserver_request_duration_seconds_count{\(get)} 2"))
-            // The server has created one itself, to track legacy tokens.
+            // The count includes a ConfigMap that the server creates to track legacy tokens.
             #expect(
                 lines.contains(
                     "etcd_requests_total{group=\"\",operation=\"create\",resource=\"configmaps\"} 2"

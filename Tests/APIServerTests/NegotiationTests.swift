@@ -35,7 +35,7 @@ struct NegotiationTests {
             #expect(await Self.answer(server, configMaps, accept: "*/*, \(protobuf)") == protobuf)
             #expect(
                 await Self.answer(server, configMaps, accept: "\(protobuf);q=0.5,\(json)") == json)
-            // Built-in kinds are behind a router that does not support this wildcard.
+            // Requests for built-in kinds pass through a router that does not support this wildcard.
             let range = "application/*"
             #expect(await Self.answer(server, configMaps, accept: range).hasPrefix("406 406: Not"))
             // Custom resources have no protobuf encoding.

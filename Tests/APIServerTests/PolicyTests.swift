@@ -498,7 +498,7 @@ struct PolicyTests {
             ("self.name.matches('^[a-z]+$') && self.name.size() < 9", nil),
             ("self.words.all(w, w.contains('x'))", "more than 100x"),
             ("self.shortWords.all(w, w.contains('x'))", nil),
-            // The estimate is 3,145,726 / 8 entries at a cost of 49 each. Most of that cost is for comparing 400 bytes.
+            // The estimate assumes 3,145,726 / 8 entries, each costing 49. Most of the 49 is for comparing 400 bytes.
             ("self.labels.all(k, self.labels[k] == self.name)", "1.9x"),
             ("self.words.exists(w, w == self.name)", "4.9x"),
             // The length of a number converted to a string cannot be estimated.

@@ -85,7 +85,7 @@ struct QuotaTests {
         #expect(QuotaScope.matches(spec, Self.pod("p", cpu: "1"), of: pods) == matches)
     }
 
-    @Test("an attributes class scope matches claims that use, request or are changing to a class")
+    @Test("a VolumeAttributesClass scope matches a claim's requested, current or target class")
     func attributesClass() {
         let claims = GroupResource(group: "", resource: "persistentvolumeclaims")
         func matches(_ claim: Value, _ operation: String) -> Bool {
@@ -103,7 +103,7 @@ struct QuotaTests {
         #expect(matches(["spec": [:]], "NotIn"))
     }
 
-    @Test("the quota usage of a Service depends on its type, and that of a claim on its class")
+    @Test("a Service's quota usage depends on its type, and a claim's usage on its class")
     func usage() {
         let now = SimulatedInstant(secondsSinceEpoch: 0)
         let services = QuotaUsage(GroupResource(group: "", resource: "services"))

@@ -108,7 +108,7 @@ struct ServerGrowthTests {
         }
     }
 
-    @Test("duplicate ports and paths do not cause a warning for each pair", arguments: sizes)
+    @Test("the number of warnings about duplicates grows at most linearly", arguments: sizes)
     func warnings(count: Int) {
         let ports = Value.array(Array(repeating: ["containerPort": 80], count: count))
         let items = Value.array(Array(repeating: ["key": "k", "path": "p"], count: count))

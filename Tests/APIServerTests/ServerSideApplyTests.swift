@@ -40,7 +40,7 @@ struct ServerSideApplyTests {
         }
     }
 
-    /// A kind with a field of each sort.
+    /// A kind that has one field of each merge type.
     private struct Thing: MergeType {
         func member(named name: String) -> MergeMember? {
             switch name {
@@ -210,7 +210,7 @@ struct ServerSideApplyTests {
                 + #"["kind" "name"] (and doesn't have default values for any key fields)"#)
     }
 
-    @Test("beyond ten Update managers, the oldest are merged into one managedFields entry")
+    @Test("if there are more than ten Update managers, the oldest are merged into one entry")
     func cap() {
         var fields = ManagedFields()
         for number in 10..<25 {

@@ -84,7 +84,7 @@ struct ServiceAddressTests {
         }
     }
 
-    @Test("an additional range provides addresses, and is kept while a service uses one")
+    @Test("an additional ServiceCIDR provides addresses, and is kept while a Service uses it")
     func furtherRange() throws {
         try TestServer().run { server in
             let outside = try await server.failure(

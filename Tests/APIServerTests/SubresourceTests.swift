@@ -233,7 +233,7 @@ struct SubresourceTests {
         }
     }
 
-    @Test("a continued list rejects a resourceVersion, and metadata-only items have their kind")
+    @Test("`continue` with a resourceVersion is rejected; metadata-only list items have a kind")
     func lists() throws {
         try TestServer().run { server in
             for name in ["a", "b"] { try await server.create(configMaps, configMap(name)) }

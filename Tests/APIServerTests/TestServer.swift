@@ -13,7 +13,7 @@ struct TestServer: Sendable {
     let etcd: EtcdProcess
     let server: APIServerProcess
     let authority: CertificateAuthority
-    /// In `system:masters`.
+    /// The certificate chain of a user in the group `system:masters`.
     let admin: [[UInt8]]
 
     init(
@@ -115,7 +115,7 @@ struct TestServer: Sendable {
 
     func get(_ path: String) async throws -> Value { try await value("GET", path) }
 
-    /// The error that a request is answered with; nil if it succeeds.
+    /// Sends a request, and returns its error, or nil if it succeeds.
     func failure(
         _ method: String, _ target: String, _ body: Value? = nil,
         contentType: String = MediaType.json, as chain: [[UInt8]]? = nil

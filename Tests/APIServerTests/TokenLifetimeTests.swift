@@ -14,7 +14,7 @@ struct TokenLifetimeTests {
         "spec": ["containers": [["name": "c", "image": "nginx"]]],
     ]
 
-    /// Sends a TokenRequest and returns its status. `kind` binds the token to that kind's object named `held`.
+    /// Sends a TokenRequest and returns its status. If `kind` is set, the token is bound to the object `kind/held`.
     private static func request(
         _ server: TestServer, boundTo kind: String?, seconds: Int64 = 3607, audiences: Value = [],
         account: String = "default"
@@ -54,7 +54,7 @@ struct TokenLifetimeTests {
     }
 
     @Test(
-        "a token is not extended unless it is a pod's default token and extension is enabled",
+        "only a pod's default token is extended, and only if extension is enabled",
         arguments: ["another lifetime", "another audience", "no pod", "flag is false"])
     func notExtended(_ reason: String) throws {
         try TestServer(extendsTokenExpiration: reason != "flag is false").run { server in

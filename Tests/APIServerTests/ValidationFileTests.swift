@@ -6,9 +6,9 @@ import Testing
 
 /// Checks the invalid objects and the expected messages in `testdata/*.txt`.
 ///
-/// A line is a verb and YAML. The verb names a valid object (`objects`, `parts`), and the YAML is
-/// merged over it. `A => B` first makes an object of A, then changes it by B; `A ~> B` reports B as
-/// its status.
+/// Each case is a verb followed by YAML. The verb names a valid object in `objects` or `parts`, and the YAML is merged
+/// into that object. `A => B` creates an object from A and then updates it with B. `A ~> B` creates it from A and then
+/// writes B as its status.
 @Suite("Validation, from data files", .contained)
 struct ValidationFileTests {
     /// Whole objects.

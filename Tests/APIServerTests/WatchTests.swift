@@ -18,7 +18,7 @@ struct WatchTests {
         }
     }
 
-    @Test("an object that stops matching a watch is DELETED, with old labels and the new version")
+    @Test("an object that stops matching is sent as DELETED, with old labels and a new version")
     func selectorWatch() throws {
         try TestServer().run { server in
             let from = try await server.get(configMaps)["metadata"]["resourceVersion"].string ?? ""

@@ -100,7 +100,7 @@ struct JSONTests {
         }
     }
 
-    @Test("a long list whose items share memory is serialized the same as its separate items")
+    @Test("items that share memory are serialized the same in a long list as on their own")
     func sharedParts() {
         let parts: [Value] = (0..<700).map { ["b": .int($0), "a": ["<": []]] }
         let items: [Value] = (0..<2000).map { ["z": parts[$0 % 700], "same": parts[0]] }

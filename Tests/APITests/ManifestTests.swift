@@ -40,7 +40,7 @@ struct ManifestTests {
     }
 
     @Test(
-        "a block scalar ends with a newline although the file does not",
+        "a block scalar ends with a newline even if the file has no final newline",
         arguments: [
             ("|", "hello\n"), ("|-", "hello"), ("|+", "hello\n"), (">", "hello\n"),
             (">-", "hello"), (">+", "hello\n"),

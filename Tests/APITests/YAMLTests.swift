@@ -153,7 +153,7 @@ struct YAMLTests {
         #expect(error(bomb)?.hasSuffix("document contains excessive aliasing") == true)
     }
 
-    @Test("the last of two duplicate YAML keys wins, unless duplicates are refused")
+    @Test("if a YAML key appears twice, the last value wins, unless duplicates are refused")
     func duplicates() throws {
         let text = "metadata:\n  name: a\n  name: b\n"
         #expect(try json(text) == #"{"metadata":{"name":"b"}}"#)

@@ -133,7 +133,8 @@ class PageTests(PageCase):
             ann.run("seq 200", "200")
             self.check_terminal_fits(ann)
             ann.execute_script("""
-                const print = (text) => lastSocket.onmessage({ data: new TextEncoder().encode(text).buffer });
+                const print = (text) =>
+                  lastSocket.onmessage({ data: JSON.stringify({ type: "output", value: { terminal: "", text } }) });
                 let round = 0;
                 (function change() {
                   document.querySelector("#work > header").style.height = round % 4 < 2 ? "50px" : "200px";

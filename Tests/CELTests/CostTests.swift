@@ -3,8 +3,8 @@ import Testing
 
 @testable import CEL
 
-/// The expected costs come from a real 1.36 API server. Its error gives the factor by which a rule
-/// exceeds the budget, so repeating an expression often enough reveals the exact cost.
+/// The expected costs come from a real 1.36 API server. The server's error says by what factor a rule exceeds the
+/// budget, so a rule that repeats an expression often enough reveals the expression's exact cost.
 @Suite("costs of CEL expressions", .contained)
 struct CostTests {
     private struct Sizes: SizedType {
@@ -17,7 +17,7 @@ struct CostTests {
         var item: (any SizedType)? { items.first }
     }
 
-    /// Texts of 400 and 4,000 bytes; 50 texts of 400 bytes as a list and as a map; 50 numbers.
+    /// Has two strings (400 and 4,000 bytes), 50 numbers, and a list and a map that each hold fifty 400-byte strings.
     private static let object: Sizes = {
         let text = Sizes(sizeMax: 400)
         return Sizes(members: [

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("The classroom's rules", .contained)
 struct ClassroomTests {
-    @Test("ten wrong codes lock out only that address for a minute, even with the right code")
+    @Test("after ten wrong codes, even the right code fails for a minute, from that address only")
     func guessing() throws {
         var login = ClassLogin()
         let code = ClassLogin.newCode()
@@ -41,12 +41,12 @@ struct ClassroomTests {
         #expect(verdicts(share: 1).prefix(2).map { "\($0)".prefix(3) } == ["int", "end"])
     }
 
-    @Test("dropping old output keeps the marker that assigns the rest to its terminal")
-    func keptMark() {
+    @Test("a seat keeps its newest output messages, up to a limit")
+    func keptOutput() {
         var memory = ScreenMemory()
-        memory.add("a\n\u{1B}]7770;one\u{7}b\n\u{1B}]7770;two\u{7}".utf8)
-        for _ in 0..<5 { memory.add(String(repeating: "y\n", count: 100_000).utf8) }
-        #expect(memory.bytes.starts(with: "\u{1B}]7770;two\u{7}\ny\n".utf8))
+        let lines = (0..<10).map { String(repeating: "\($0)", count: Defaults.screenBytes / 4) }
+        for line in lines { memory.add(line) }
+        #expect(memory.lines == lines.suffix(4))
     }
 
     @Test("a long session drops old scenes, but keeps the latest scene of each type")

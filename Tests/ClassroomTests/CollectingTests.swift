@@ -57,7 +57,7 @@ struct CollectingTests {
     }
 
     @Test(
-        "a failure to save the best attempt in `hand-ins` at startup is reported once, and retried"
+        "if the best attempt cannot be saved in `hand-ins` at startup, the collector reports that once and retries"
     )
     mutating func postponed() throws {
         try lesson.write("proof", to: "attempts/Ann/07/0001_3-of-15-points_1-steps.txt")
@@ -142,7 +142,7 @@ struct CollectingTests {
         "an uploaded proof earns points only for the learner for whom the teacher added it",
         arguments: [true, false])
     mutating func homeProof(hasSeedWord: Bool) throws {
-        // Either the class has personal seeds, or the learner used another class's word.
+        // The proof has the wrong seed. If the class has personal seeds, it has the default seed; otherwise, 4711.
         let proof = try upload(try firstStep(seed: hasSeedWord ? nil : 4711))
         if hasSeedWord { try lesson.write("word\n", to: "hand-ins/" + HandInFile.seedWord) }
         let settings = lesson.settings

@@ -36,7 +36,7 @@ struct HandInTests {
     }
 
     @Test(
-        "after a lab's points change, a finished attempt beats an unfinished one that had more points",
+        "after a lab's points change, a finished attempt is preferred to an unfinished one with a higher old score",
         arguments: [(finished: 1, unfinished: 2), (finished: 10, unfinished: 40)])
     func changedPoints(finished: Int, unfinished: Int) throws {
         let lesson = try Lesson()

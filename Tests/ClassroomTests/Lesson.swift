@@ -47,7 +47,7 @@ final class Lesson {
         try Data(text.utf8).write(to: url)
     }
 
-    /// What a session sends for a lab of 15 points.
+    /// Returns the `proof` message that a session sends for a lab worth 15 points.
     static func proof(_ text: String, lab: Int = 7, points: Int, steps: Int, isAsked: Bool = true)
         -> Value
     {

@@ -9,7 +9,7 @@ import Testing
 
 @Suite("A poll", .contained)
 struct PollTests {
-    /// Lab 23 asks for a yes or no, for a colour and for a number.
+    /// Returns a poll for a question of lab 23. The answers to its questions are yes or no, a colour, and a number.
     private func poll(_ index: Int, right: [String], wrong: [[String]] = []) throws -> Poll {
         let lab = try LabLibrary(root: BuiltProgram.root, language: .english, formats: Migrator())
             .lab("23")

@@ -10,13 +10,13 @@ import Testing
 @testable import Classroom
 @testable import PageData
 
-@Suite("A class over its restart", .contained)
+@Suite("Restarting a class", .contained)
 struct RestartTests {
     private func refusal(_ body: () throws -> Any) -> String {
         do { return "accepted: \(try body())" } catch { return "\(error)" }
     }
 
-    @Test("a restart restores keys, certificate, seats, lab and message from owner-only files")
+    @Test("keys, certificate, seats, lab and message survive a restart in owner-only files")
     func restart() throws {
         let lesson = try Lesson()
         var record = try ClassFolder(lesson.path).load(Migrator())
@@ -73,7 +73,7 @@ struct RestartTests {
         #expect(record.seat(called: "lê thị thủy")?.name == "Lê Thị Thủy")
     }
 
-    @Test("extra exam time starts at the deadline or now, and is refused after the reports")
+    @Test("extra time counts from the later of the deadline and now; a finished exam refuses it")
     func moreTime() throws {
         let lesson = try Lesson()
         var record = try ClassFolder(lesson.path).load(Migrator())

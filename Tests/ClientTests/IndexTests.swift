@@ -58,7 +58,7 @@ struct IndexTests {
                 #expect(
                     sets.store.put(set.value, name) == model.updateValue(set, forKey: name)?.value)
             }
-            // An index is filled at its first read, which must find objects that are there already.
+            // Read late, to check that an index built at its first read includes the objects that already exist.
             if step < 20 { continue }
             let all = model.sorted { $0.key < $1.key }.map(\.value)
             let namespace = probe.metadata.namespace

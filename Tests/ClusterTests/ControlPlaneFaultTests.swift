@@ -26,7 +26,7 @@ struct ControlPlaneFaultTests {
 
     init() throws { cluster = try Self.booted.get() }
 
-    /// Runs `body` while the pod of `component` is removed, and `after` when it runs again.
+    /// Removes the static pod of `component` and runs `body`. Then restores the pod and runs `after`.
     private func without(
         _ component: String, _ body: @escaping @Sendable (KubeClient) async throws -> Void,
         after: @escaping @Sendable (KubeClient) async throws -> Void

@@ -61,7 +61,7 @@ struct EtcdGroupTests {
         }
     }
 
-    /// Cuts off the leader and one follower, heals, then kills three members. Returns a log of the results.
+    /// Cuts off the leader and one follower, heals the partition, and kills three members. Returns a log of results.
     private static func story() throws -> [String] {
         let cluster = try booted()
         let group = try #require(cluster.etcdGroup)
@@ -77,8 +77,8 @@ struct EtcdGroupTests {
                 }
             }
             let new = try await leader(group, among: rest)
-            // The caches watch a minority member until that watch fails. As upstream, a read that
-            // times out waiting for the caches is answered from etcd.
+            // The caches keep watching a member on the minority side until that watch fails. As upstream, the API
+            // server reads from etcd if it times out waiting for the caches.
             #expect(try await maps(client) == [])
             try await makeMap("parted", client)
             #expect(try await maps(client) == ["parted"])
@@ -103,7 +103,7 @@ struct EtcdGroupTests {
         #expect(try Self.story() == Self.story())
     }
 
-    @Test("too many nodes for an external etcd, and an unusable data directory, are refused")
+    @Test("a cluster refuses an unusable data directory, or too many nodes for an external etcd")
     func refusals() {
         #expect(throws: ClusterError.self) {
             try Cluster(

@@ -25,7 +25,7 @@ struct ExtensionServerTests {
     /// The CA in the form of a `caBundle` field.
     private var bundle: Value { .string(Base64.encode(Array(authority.certificatePEM.utf8))) }
 
-    /// Starts a pod of `containers` behind the service `name`, with a certificate for it at `/tls`.
+    /// Starts a pod with `containers` behind the Service `name`. The Service's certificate is mounted at `/tls`.
     private func start(
         _ name: String, port: Int, _ containers: [Value]
     ) async throws {

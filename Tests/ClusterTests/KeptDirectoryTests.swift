@@ -104,7 +104,7 @@ struct KeptDirectoryTests {
         #expect(known.isDisjoint(with: [fresh?.metadata.uid ?? ""]))
     }
 
-    /// `serve` sets the clock to the real time. The keys must stay those of the first run.
+    /// Although `serve` sets the clock to the real time, the cluster must keep the keys of its first run.
     @Test(
         "a stored cluster keeps its CA when starts alternate between simulated and real time",
         arguments: [false, true])

@@ -10,7 +10,7 @@ import Testing
 
 @testable import Cluster
 
-/// What port 10250 of a node answers, to the API server's proxy and to direct clients.
+/// Tests the responses of a node's port 10250, both through the API server's proxy and to direct clients.
 @Suite("The kubelet's port", .containedAsWhole, .serialized)
 struct KubeletPortTests {
     private static let booted = Result {
@@ -113,7 +113,7 @@ struct KubeletPortTests {
                 == (400, "container x is not valid for pod \(name)\n"))
     }
 
-    @Test("the kubelet refuses anonymous clients, and tells others which permission they lack")
+    @Test("the kubelet refuses anonymous clients, and names the permission that a user lacks")
     func access() throws {
         let network = cluster.controlPlane.network
         let chain = try #require(cluster.pki.kubelet("server6-node2")).chain

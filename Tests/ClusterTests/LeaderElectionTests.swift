@@ -27,7 +27,7 @@ struct LeaderElectionTests {
         try await cluster.admin.get(namespace: "kube-system", name: name)
     }
 
-    /// Ends the scheduler's container, and waits until another one leads. Returns how long that took.
+    /// Stops the scheduler's container, and waits until a new scheduler is the leader. Returns the time that took.
     private func restartScheduler(gracePeriod: Duration) async throws -> Duration {
         let runtime = cluster.controlPlane.runtime
         let container = try #require(

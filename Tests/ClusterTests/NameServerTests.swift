@@ -22,7 +22,7 @@ struct NameServerTests {
         }
         """
 
-    /// The IPv4 addresses of a name, asked from the master.
+    /// Resolves `name` from the master, and returns its IPv4 addresses.
     private static func addresses(of name: String, in cluster: Cluster) async throws -> [UInt32] {
         var query = DNSMessage(id: 7)
         query.questions = [DNSQuestion(DNSName(name), .a)]

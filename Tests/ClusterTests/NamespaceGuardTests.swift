@@ -30,7 +30,7 @@ struct NamespaceGuardTests {
     }
 
     @Test(
-        "a GET that accesses another namespace's pod or a node is refused, as is an ambiguous path",
+        "a GET is refused if it accesses a node or a pod in another namespace, or if its path is ambiguous",
         arguments: [
             "/api/v1/namespaces/other/pods/a/exec", "/api/v1/namespaces/other/pods/a/%65xec",
             "/api/v1/namespaces/other/pods/a/portforward",

@@ -72,7 +72,7 @@ struct RefusedPodTests {
                 namespace: "default", labelSelector: "app=refused")
             let failed = pods.items.filter { $0.status.phase == "Failed" }
             #expect(failed.allSatisfy { $0.status.reason == reason }, "\(pods.items.first as Any)")
-            // The rate limit is a burst of 30 and then 20 requests a second. Each pod needs at least one.
+            // The rate limit is a burst of 30 and then 20 requests a second. Each pod needs at least one request.
             #expect((kind == "StatefulSet" ? 0 : 20)...130 ~= failed.count)
 
             _ = try await admin.value(

@@ -26,6 +26,9 @@ def solutions() -> Iterator[tuple[str, str]]:
         for command in re.findall(r"(?m)^\S*\[.*?\][$#] (.*\n(?:> .*\n)*)", path.read_text()):
             yield path.name, command
     for path in sorted((ROOT / "labs").glob("[0-9]*/**/*.yaml")):
+        # A hunt's file is no manifest that a learner writes.
+        if path.name.startswith("hunt-"):
+            continue
         for document in path.read_text().split("\n---"):
             yield f"{path.parent.name}/{path.name}", document
 

@@ -124,7 +124,7 @@ struct AutoscalerTests {
         #expect(Self.calculator(2, uses: []).proposal(average: 100) == nil)
     }
 
-    /// Returns the replica count that an autoscaler chooses after each proposal, made at the given second.
+    /// Returns the replica count that an autoscaler chooses after each proposal. `second` is a proposal's time.
     private static func sizes(
         from first: Int, _ proposals: [(replicas: Int, second: Int)], behavior: Value? = nil,
         downscaleWindow: Duration = Defaults.downscaleWindow
@@ -144,7 +144,7 @@ struct AutoscalerTests {
         }
     }
 
-    @Test("without `behavior`, an autoscaler doubles or grows to 4, and shrinks after five minutes")
+    @Test("without `behavior`, replicas grow to at most max(2n, 4), and shrink after 5 minutes")
     func patience() {
         let proposals = [(50, 0), (50, 15), (2, 30), (2, 310), (2, 330)]
         #expect(Self.sizes(from: 1, proposals) == [4, 8, 16, 16, 2])

@@ -51,7 +51,7 @@ struct DisruptionTests {
         #expect(allowed(after: .minutes(3)) == 1)
     }
 
-    @Test("a pod that was never deleted has its DisruptionTarget condition reset")
+    @Test("a pod's DisruptionTarget condition is reset if the pod is not deleted after all")
     func staleCondition() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

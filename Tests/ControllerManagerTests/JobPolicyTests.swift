@@ -62,7 +62,7 @@ struct JobPolicyTests {
         ]
     }
 
-    @Test("an exit code can fail the Job at once, or not count at all")
+    @Test("a policy can fail the Job at once on an exit code, or ignore the failure")
     func podFailurePolicy() {
         let failed = [pod("a", exit: 42)]
         #expect(

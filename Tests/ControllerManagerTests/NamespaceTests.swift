@@ -35,7 +35,7 @@ struct NamespaceTests {
             ])
     }
 
-    @Test("an undeletable object blocks its namespace with a reason; other objects are deleted")
+    @Test("a namespace reports an object that blocks its deletion; other objects are deleted")
     func failure() throws {
         try TestCluster().run { cluster in
             let admin = cluster.admin

@@ -56,7 +56,7 @@ struct NodeTests {
         }
     }
 
-    @Test("no pods are evicted while all nodes are unready; afterwards, one node at a time")
+    @Test("eviction stops while all nodes are unready, and then resumes one node at a time")
     func disruption() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

@@ -240,7 +240,7 @@ struct OrderedWorkloadTests {
         }
     }
 
-    @Test("a running Job is waited for or replaced; a suspended CronJob creates no Jobs")
+    @Test("a CronJob waits for or replaces a running Job, and creates no Jobs while suspended")
     func concurrency() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

@@ -41,7 +41,7 @@ struct OwnerGraphTests {
         #expect(verdict("a") == .nothing)
         #expect(verdict("b") == .delete(propagation: "Foreground"))
         put("b", owner: "a", deleting: true)
-        // Its dependent `a` is already waiting, so `c` stops blocking `b` before `c` is deleted.
+        // `a` depends on `c` and is already waiting for deletion. To break the cycle, `c` first stops blocking `b`.
         #expect(verdict("c") == .unblockOwners)
         put("c", owner: "b", blocks: false, deleting: false)
         #expect(verdict("c") == .delete(propagation: "Foreground"))

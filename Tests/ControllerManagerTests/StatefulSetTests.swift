@@ -29,7 +29,7 @@ struct StatefulSetTests {
     @Test(
         "up to maxUnavailable pods are updated at once",
         arguments: [
-            // The unready pods, `maxUnavailable`, and the pods that are deleted, highest ordinal first.
+            // Each case has the unready pods, `maxUnavailable`, and the pods to delete (highest ordinal first).
             ([], .null, [3]), ([], 2, [3, 2]), ([], "60%", [3, 2]), ([], "10%", [3]),
             ([1], 2, [3]), ([1, 2], 2, []),
         ] as [([Int], Value, [Int])])

@@ -132,7 +132,7 @@ struct TestCluster: Sendable {
             .compactMap { $0.value["message"].string }
     }
 
-    /// All requests of components that were denied.
+    /// The components' requests that the API server denied.
     var refusals: [String] {
         simulation.trace.all.map(\.message).filter { $0.contains("is forbidden: User") }
     }
@@ -166,7 +166,7 @@ struct AdminTransport: APITransport {
     }
 }
 
-/// Runs pods as kubelets would: a second to start, a second to stop.
+/// Runs pods as kubelets would. Each pod takes a second to start and a second to stop.
 struct FakeKubelets: Sendable {
     let cluster: TestCluster
 

@@ -307,7 +307,7 @@ struct WorkloadTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a ReplicaSet counts a pod whose owner reference has its uid but another name")
+    @Test("a ReplicaSet recognizes its pod by the owner's uid, even if the owner's name differs")
     func ownerByUID() throws {
         try TestCluster().run { cluster in
             try await cluster.admin.create(cluster.deployment("web", replicas: 1))

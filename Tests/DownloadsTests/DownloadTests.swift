@@ -63,7 +63,7 @@ struct DownloadTests {
     }
 
     @Test(
-        "a redirect is refused if it has a private address, a user name, or another port or scheme",
+        "a redirect is refused if its target has a private address, a user name, or a different port or scheme",
         arguments: [
             "https://inside.io/", "https://mixed.io/", "https://127.0.0.1/", "https://[::1]/",
             "https://localhost/", "https://printer.local/", "https://ann:secret@store.io/",
@@ -78,7 +78,7 @@ struct DownloadTests {
     }
 
     @Test(
-        "a host name that the resolver cannot resolve or blocks works only through a proxy",
+        "if the resolver fails on a host name or blocks it, the download needs a proxy",
         arguments: [[], ["0.0.0.0"]])
     func blockedName(answer: [String]) throws {
         network.names["files.io"] = answer
@@ -142,7 +142,7 @@ struct DownloadTests {
     "The computer's curl, against a server on loopback", .contained,
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/curl")))
 struct ComputerNetworkTests {
-    /// Asks a server that sends `answer`, or stays silent for nil. `PORT` in `variables` stands for its port.
+    /// Queries a server that sends `answer`, or nothing if `answer` is nil. `PORT` in `variables` is the server's port.
     private func get(
         _ answer: String?, scheme: String = "http", variables: [String: String] = [:],
         addresses: [IPv4Address] = [.loopback], limit: Duration = .seconds(20)
@@ -184,7 +184,7 @@ struct ComputerNetworkTests {
         return reply
     }
 
-    @Test("curl uses the proxy for a host that has no checked address, despite no_proxy")
+    @Test("if a host has no checked address, curl uses the proxy even when no_proxy is set")
     func proxy() throws {
         let reply = try get(
             "HTTP/1.0 200 OK\r\n\r\nREQUEST",

@@ -2,7 +2,7 @@ import Editors
 import TestSupport
 import Testing
 
-/// `Tests/PromptTools` compares the effect of keys on the file with the real Vim.
+/// The tests in `Tests/PromptTools` check that keys change a file as they do in the real Vim.
 @Suite("vi on a screen", .contained)
 struct ViTests {
     private func vi(
@@ -26,7 +26,7 @@ struct ViTests {
         #expect(rows[4].hasPrefix("-- INSERT --"))
     }
 
-    @Test("the cursor counts a wide character as two columns and a tab up to its stop")
+    @Test("the cursor's column allows for double-width characters and for tab stops")
     func wideCharacters() {
         #expect(vi("你好a\n", "$").picture(ScreenSize()).cursor?.column == 4)
         #expect(vi("\ta\n", ":set ts=4\r$").picture(ScreenSize()).cursor?.column == 4)
@@ -43,7 +43,7 @@ struct ViTests {
         if columns >= 20 { #expect(picture.rows[cursor.row] == "line 70 of 文本") }
     }
 
-    @Test(":q refuses to lose changes, and :wq stays when the file cannot be written")
+    @Test(":q refuses to discard changes, and :wq does not quit if the file cannot be written")
     func leaving() {
         #expect(vi("a\n", "x:q\r").message.hasPrefix("E37"))
         #expect(vi("a\n", "x:q!\r").exitCode == 0)

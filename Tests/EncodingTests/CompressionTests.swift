@@ -52,7 +52,7 @@ struct CompressionTests {
         #expect(Gzip.compress([UInt8](repeating: 0, count: 40_000)).count < 500)
     }
 
-    @Test("the checksum is the one of RFC 1952")
+    @Test("the checksum matches the definition in RFC 1952")
     func checksum() {
         #expect(
             Gzip.compress(Array("123456789".utf8)).suffix(8).prefix(4) == [0x26, 0x39, 0xf4, 0xcb])

@@ -9,7 +9,7 @@ struct StringBytesTests {
         (0...33).map { start + String("abcdefghijklmnopqrstuvwxyz0123456789".prefix($0)) }
     }
 
-    /// The same bytes on the heap, even if they would fit inline.
+    /// Returns a copy of `text` that is stored on the heap, even if it would fit inline.
     private static func stored(_ text: String) -> String {
         var copy = ""
         copy.reserveCapacity(100)

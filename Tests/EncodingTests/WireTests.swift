@@ -40,7 +40,7 @@ struct WireTests {
 
     @Test("unknown fields are skipped, and the last value of a duplicate field wins")
     func skipping() throws {
-        // Field 9 as 64 bits, field 8 as 32 bits, then field 1 twice.
+        // The bytes encode field 9 with 64 bits, field 8 with 32 bits, and then field 1 twice.
         let bytes: [UInt8] =
             [0x49, 1, 2, 3, 4, 5, 6, 7, 8, 0x45, 1, 2, 3, 4] + [0x08, 1, 0x08, 2]
         #expect(try fields(bytes).int(1) == 2)

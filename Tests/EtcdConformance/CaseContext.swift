@@ -3,7 +3,7 @@ import Etcd
 /// The context of one case: a service, and a key prefix reserved for the case.
 struct CaseContext: Sendable {
     let etcd: any EtcdService
-    /// The prefix of every key of the case, which keeps other keys from interfering.
+    /// The prefix of all keys that the case uses, so that other keys do not interfere.
     let prefix: String
     let pause: @Sendable (Duration) async throws -> Void
 

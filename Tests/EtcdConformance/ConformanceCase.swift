@@ -9,7 +9,7 @@ package struct ConformanceCase: Sendable, CustomStringConvertible {
 
     /// A feature that not every store under test supports.
     package enum Need: Sendable {
-        /// Membership changes, which may conflict with another change in progress in a group.
+        /// Membership changes. In a group, they may conflict with another change that is in progress.
         case membership
         /// User management and authentication.
         case authentication

@@ -89,7 +89,7 @@ let maintenanceCases: [ConformanceCase] = [
     ConformanceCase("a snapshot has the hash of its bytes at its end") { context in
         try await context.put("a", "1")
         let snapshot = try await context.etcd.snapshot()
-        // A snapshot has pages or records that are multiples of 512 bytes, followed by a 32-byte SHA-256 digest.
+        // A snapshot is a multiple of 512 bytes of pages or records, followed by a 32-byte SHA-256 digest.
         try context.expect(snapshot.bytes.count % 512, is: 32, "bytes behind the last page")
     },
     ConformanceCase("nobody leads but a member") { context in

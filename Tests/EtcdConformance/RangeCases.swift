@@ -37,7 +37,7 @@ let rangeCases: [ConformanceCase] = [
             try await context.texts { $0.keysOnly = true }, is: ["a="], "keys only")
     },
     ConformanceCase("an answer can be sorted by anything, and is cut after that") { context in
-        // Created a, b, c; modified a, c, b; versions a 1, b 2, c 2.
+        // The creation order is a, b, c. The modification order is a, c, b. Key a has version 1, and b and c have 2.
         try await context.put("a", "2")
         try await context.put("b", "x")
         try await context.put("c", "x")

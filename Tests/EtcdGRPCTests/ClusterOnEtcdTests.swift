@@ -42,7 +42,7 @@ struct ClusterOnEtcdTests {
         }
     }
 
-    @Test("a cluster loses no acknowledged write and restarts if one of three members is killed")
+    @Test("if one of three members is killed, a cluster keeps acknowledged writes and can restart")
     func killed() async throws {
         try await onOwnThread {
             // Connect with mutual TLS, as configured by `--store-ca`, `--store-cert` and `--store-key`.

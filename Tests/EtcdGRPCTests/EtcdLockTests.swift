@@ -100,7 +100,7 @@ struct EtcdLockTests {
         }
     }
 
-    @Test("a process that has lost the lock to another sends no further requests to etcd")
+    @Test("a process sends no more requests to etcd after another process has taken its lock")
     func loss() async throws {
         try await onOwnThread {
             let bench = try Bench()

@@ -57,7 +57,7 @@ struct GarbageTests {
 }
 
 extension EtcdMethod {
-    /// The same method, with requests that `encode` produces.
+    /// Returns a copy of this method that encodes its requests with `encode`.
     fileprivate func sending(_ encode: @escaping @Sendable (Request) -> [UInt8]) -> EtcdMethod {
         var method = self
         method.request = MessageCoding(encode: encode, decode: request.decode)

@@ -14,7 +14,7 @@ struct RefusalTests {
     private struct Step {
         var words: [String]
         var input = ""
-        /// The last line that is printed; nil where the step only prepares the next.
+        /// The last line of the expected output. Nil if the step only prepares the next step.
         var answer: String?
 
         init(_ words: String, _ answer: String? = nil, input: String = "") {

@@ -63,7 +63,7 @@ struct RemoteEtcdTests {
 
     /// The cases in which Debian's etcd 3.4 behaves differently from 3.6.
     private static let newerThan34 = [
-        // Its answer does not say which revision was hashed.
+        // etcd 3.4 does not say which revision it has hashed.
         "a hash is of the keys at a revision",
         // etcd 3.4 raises this alarm, but enforces it only after a restart.
         "the alarm of corruption refuses everything about keys",
@@ -83,7 +83,7 @@ struct RemoteEtcdTests {
                 do {
                     try simulation.run(limit: .seconds(20)) {
                         try await promise.check(on: etcd) { duration in
-                            // Leases of a real etcd end by the real clock.
+                            // A real etcd's leases expire in real time.
                             await simulation.outside { try? await Task.sleep(for: duration) }
                         }
                     }

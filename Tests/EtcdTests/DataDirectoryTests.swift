@@ -6,10 +6,10 @@ import Testing
 
 @testable import Etcd
 
-/// What opening a data directory does to its files.
+/// Tests how opening a data directory affects its files.
 @Suite("Data directory", .contained)
 struct DataDirectoryTests {
-    /// Kinds of damage to what a killed etcd left: a database and a log with newer commits.
+    /// Ways to damage the files of a killed etcd, which are a database and a log with newer commits.
     enum Damage: CaseIterable {
         case flippedBitInLog, cutLog, noLog, emptiedDatabase, cutDatabase, noDatabase
         case garbage, garbageWithoutMark, halfMark, flippedValue, foreignDatabase, olderLayout
@@ -78,7 +78,7 @@ struct DataDirectoryTests {
         #expect(count == 40)
     }
 
-    @Test("only the owner can read the files, even in an open folder or after an earlier release")
+    @Test("files are owner-only, even in a public folder or if an earlier release wrote them")
     func permissions() throws {
         let root = try TemporaryDirectory()
         let folder = root.path("d")
@@ -136,7 +136,7 @@ struct DataDirectoryTests {
         #expect(changed == [], sourceLocation: place)
     }
 
-    /// Fills `killed` with the files after a kill: 20 old writes, and 20 that are only in the log.
+    /// Fills `killed` with the files of a killed etcd. They hold 20 old writes, and 20 more that are only in the log.
     private func fill(_ root: TemporaryDirectory, members: Int) throws {
         for life in 0...1 {
             let simulation: Simulation

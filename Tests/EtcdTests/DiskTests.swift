@@ -201,7 +201,7 @@ struct DiskTests {
         }
     }
 
-    @Test("all writers of a batch get the error of a full disk, and a lease expires later")
+    @Test("on a full disk, every write of a batch fails, and a lease's expiry is postponed")
     func refusedTogether() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {

@@ -8,8 +8,8 @@ import Testing
 /// Members of a group whose logs are on SQLite.
 @Suite("A group on disks", .contained)
 struct GroupDiskTests {
-    /// Writes one key after another to three members below `root/data`; `look` is called right
-    /// after each write is acknowledged.
+    /// Writes keys one at a time to three members that store their data below `root/data`. Calls `look` right after
+    /// each write is acknowledged.
     private func write(
         _ count: Int, in root: TemporaryDirectory,
         _ look: @escaping @Sendable (_ step: Int) throws -> Void = { _ in }
@@ -56,8 +56,8 @@ struct GroupDiskTests {
         }
     }
 
-    /// After a power cut, the disk has all flushed data and some sectors of the write in progress.
-    /// This is simulated with a later log that has holes after the flushed part.
+    /// After a power cut, the disk has all flushed data and some sectors of the write in progress. To simulate that,
+    /// the test copies the log after the next write, and zeroes random sectors beyond the flushed part.
     @Test("a power cut during a later write loses no acknowledged write", arguments: 1...4)
     func powerCut(seed: UInt64) throws {
         let root = try TemporaryDirectory()
@@ -153,7 +153,7 @@ struct GroupDiskTests {
             try bed.start()
             let member = try await bed.leader()
             _ = try await member.grantLease(timeToLive: 60, id: 7)
-            // More entries than the group's log keeps.
+            // Write more entries than the group's log keeps.
             for step in 0..<150 { _ = try await member.transaction(put("k", "\(step)")) }
             try await member.compact(to: 100)
             try await member.changeAuth(.addRole("reader"))

@@ -272,7 +272,7 @@ struct GroupTests {
         }
     }
 
-    @Test("without a leader, a watch that requires one ends; other watches stay and miss nothing")
+    @Test("losing the leader ends only the watches that require one; the others miss nothing")
     func orphans() throws {
         let bed = try Testbed(3)
         try bed.simulation.run(limit: .minutes(5)) {
@@ -289,7 +289,7 @@ struct GroupTests {
             let before = bed.simulation.now
             try await expectFailure(.unavailable) { _ = try await orphan.nextResponse() }
             #expect(EtcdError.unavailable.description == "etcdserver: no leader")
-            // One election timeout to notice the loss, and three more before the watch ends.
+            // The member needs one election timeout to notice the lost leader, and ends the watch three timeouts later.
             let waited = before.duration(to: bed.simulation.now)
             #expect((.seconds(3)...(.seconds(6))).contains(waited))
             try await expectFailure(.unavailable) { _ = try await alone.watch(request) }

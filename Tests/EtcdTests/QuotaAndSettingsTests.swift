@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Quota, settings and snapshots of a member", .contained)
 struct QuotaAndSettingsTests {
-    @Test("a full quota raises the alarm; deleting, compacting and disarming allow writes again")
+    @Test("a full quota raises the alarm; writes resume after a delete, a compaction and a disarm")
     func quota() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {

@@ -32,7 +32,7 @@ struct RestingGroupTests {
         return "done"
     }
 
-    /// A pause that mostly ends at a tick, or while the heartbeats of that tick are on their way.
+    /// Returns a random pause that usually ends at a tick, or while that tick's heartbeats are in flight.
     private func pause(_ random: inout SeededGenerator) -> Duration {
         .milliseconds(100 * Int.random(in: 0...25, using: &random))
             + .microseconds(500 * Int.random(in: 0...5, using: &random))

@@ -13,8 +13,8 @@ final class Testbed: PeerTransport {
     private let news: Confined<[String]>
     private let sent: Confined<Int>
 
-    /// Each member keeps its data in a folder of `directory`, or in memory; each `life` (restart of
-    /// the testbed) begins an hour after the previous one.
+    /// Each member keeps its data in a subfolder of `directory`, or else in memory. `life` is the number of restarts of
+    /// the testbed. Each restart begins an hour after the previous start.
     init(_ count: Int, life: Int = 0, directory: String? = nil) throws {
         let birth = Simulation(seed: 1).now
         simulation = Simulation(seed: 1, start: birth.advanced(by: .hours(life)), life: life)

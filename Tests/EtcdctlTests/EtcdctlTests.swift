@@ -7,8 +7,8 @@ import Testing
 
 @testable import Etcdctl
 
-/// Replays `testdata/*.txt`: commands, and what they print and return, as in the recordings of a
-/// real etcd. `\n` in `printf '...' | etcdctl` is standard input; `# ...` is a note.
+/// Replays `testdata/*.txt`, which has commands with their output and exit codes, as recorded with a real etcd. In
+/// `printf '...' | etcdctl`, the text is standard input, and `\n` is a newline. A line `# ...` is a note.
 @Suite("etcdctl", .contained)
 struct EtcdctlTests {
     @Test(
@@ -45,7 +45,7 @@ struct EtcdctlTests {
         }
     }
 
-    @Test("etcdutl reads the file from snapshot save, and restores it to a data directory")
+    @Test("etcdutl reads the file that `snapshot save` wrote, and restores it to a data directory")
     func snapshots() throws {
         let simulation = Simulation(seed: 1)
         let files = OneFile(simulation)
@@ -289,7 +289,7 @@ struct EtcdctlTests {
         let words = (0..<Int.random(in: 0..<6, using: &generator)).map { _ in
             pool[Int.random(in: 0..<pool.count, using: &generator)]
         }
-        // These go on until they are interrupted.
+        // Skip the commands that run until they are interrupted.
         guard !words.contains("watch"), !words.contains("lock") else { return }
         let simulation = Simulation(seed: 1)
         let code = try simulation.run {

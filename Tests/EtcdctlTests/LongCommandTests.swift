@@ -34,7 +34,7 @@ struct LongCommandTests {
         }
     }
 
-    @Test("lock holds the lock while a command runs, and exits with the command's exit code")
+    @Test("`lock` holds the lock while a command runs, and exits with the command's exit code")
     func lock() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -52,7 +52,7 @@ struct LongCommandTests {
         }
     }
 
-    @Test("lease keep-alive, lock and elect survive a short etcd outage")
+    @Test("`lease keep-alive`, `lock` and `elect` survive a short etcd outage")
     func absence() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -170,7 +170,7 @@ struct LongCommandTests {
         }
     }
 
-    @Test("check perf writes for a minute, prints a verdict, and deletes its keys")
+    @Test("`check perf` writes for a minute, prints a verdict, and deletes its keys")
     func performance() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {

@@ -76,7 +76,7 @@ struct AbuseTests {
         #expect(try server.curl("/a") == "GET /a 0")
     }
 
-    /// `exec` sends its command in the request line.
+    /// A long request line matters because `exec` sends its command there.
     @Test(
         "a script of 100 KB fits into a request's line",
         .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl")))
@@ -93,7 +93,7 @@ struct AbuseTests {
         #expect(body == Array("100000 bytes".utf8))
     }
 
-    /// The preface, and a request in HEADERS and as many frames of CONTINUATION as it needs.
+    /// Returns the HTTP/2 preface, followed by a request that is split into HEADERS and CONTINUATION frames.
     private static func request(for target: String) -> [UInt8] {
         // HPACK encodes a length with seven bits per byte.
         var head: [UInt8] = [0x82, 0x87, 0x41, 1, UInt8(ascii: "x"), 0x04, 0x7f]
@@ -202,7 +202,7 @@ struct AbuseTests {
         defer { server.stop() }
         let answer = [UInt8](
             try converse(with: server, Self.resets(of: 4000), speaking: "h2"))
-        // GOAWAY: the last stream, then ENHANCE_YOUR_CALM.
+        // The GOAWAY frame has the last stream ID, followed by the error code ENHANCE_YOUR_CALM.
         let farewell = Self.frames(answer).first { $0.type == 7 }
         #expect(farewell?.payload.dropFirst(4).prefix(4) == [0, 0, 0, 11])
         #expect(try server.curl("/a") == "GET /a 0")
@@ -222,7 +222,7 @@ struct AbuseTests {
         #expect(farewell?.payload.dropFirst(4).prefix(4) == [0, 0, 0, 1])
     }
 
-    /// The preface, then `count` streams that are opened and reset at once.
+    /// Returns the HTTP/2 preface, followed by `count` streams that are each opened and immediately reset.
     private static func resets(of count: UInt32) -> [UInt8] {
         var bytes = Array("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".utf8)
         bytes += frame(type: 4, stream: 0, [])

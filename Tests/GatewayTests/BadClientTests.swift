@@ -74,7 +74,7 @@ struct BadClientTests {
         #expect(silent.readsEnd(within: 5))
     }
 
-    @Test("a client that half-closes its connection gets its answer or a close")
+    @Test("the server closes a connection that the client has half-closed")
     func halfClosed() throws {
         let server = try TestServer(timeouts: Self.hurried) { _ in { _ in text("ok") } }
         defer { server.stop() }

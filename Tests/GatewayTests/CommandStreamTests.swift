@@ -110,7 +110,7 @@ struct CommandStreamTests {
         #expect(client.next() == .close(code: 1000))
     }
 
-    @Test("an exit code is reported as the cause in the status, and a start failure as its message")
+    @Test("the status reports an exit code in its cause, and a start failure in its message")
     func endings() throws {
         let server = try makeServer()
         defer { server.stop() }
@@ -180,7 +180,7 @@ struct CommandStreamTests {
                     status: 403, subprotocol: nil, body: "missing or bad WebSocket-Protocol"))
     }
 
-    @Test("a client that does not read blocks the command, and one that disconnects ends it")
+    @Test("a command blocks while its client does not read, and ends if the client disconnects")
     func slowClient() throws {
         let killed = DispatchSemaphore(value: 0)
         let server = try makeServer(killed: killed)

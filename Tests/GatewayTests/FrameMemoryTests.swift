@@ -28,7 +28,7 @@ struct FrameMemoryTests {
         }
     }
 
-    @Test("a watcher that is a thousand events behind reuses the bytes encoded for the first one")
+    @Test("a watcher that is 1000 events behind reuses the bytes encoded for the first watcher")
     func backlog() {
         var memory = FrameMemory()
         let events = (1...1000).map {

@@ -150,7 +150,7 @@ struct GatewayTests {
         let pipe = try #require(process.standardOutput as? Pipe)
         #expect(try pipe.fileHandleForReading.read(upToCount: 100)?.isEmpty == false)
         #expect(stopped.wait(timeout: .now() + 0.2) == .timedOut)
-        // Not SIGTERM, which a child of a dispatch thread may have blocked.
+        // Use SIGKILL, because a process started from a dispatch thread may have SIGTERM blocked.
         kill(process.processIdentifier, SIGKILL)
         #expect(stopped.wait(timeout: .now() + 5) == .success)
         #expect(try server.curl("/watch", ["-m", "1", "-o", "/dev/null"]).contains("timed out"))

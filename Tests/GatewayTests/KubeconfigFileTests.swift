@@ -7,7 +7,7 @@ import Testing
 
 @testable import Gateway
 
-/// `serve --kubeconfig FILE` with a file that also has other clusters.
+/// Tests `serve --kubeconfig FILE` with a file that also has other clusters.
 @Suite("A kubeconfig that serve adds to", .contained)
 struct KubeconfigFileTests {
     private let folder: URL
@@ -110,7 +110,7 @@ struct KubeconfigFileTests {
         #expect(servers == ["https://127.0.0.1:6443", "https://127.0.0.1:7443"])
     }
 
-    @Test("a cluster on a random port replaces its last entry if nothing listens there")
+    @Test("a cluster on a random port replaces its previous entry if the old port is now free")
     func anyPort() throws {
         defer { try? FileManager.default.removeItem(at: folder) }
         let server = try TestServer { _ in nil }
@@ -123,7 +123,7 @@ struct KubeconfigFileTests {
         #expect(try file.add(entry(free, hasFixedPort: false)) == nil)
         #expect(try file.add(entry(40_001, hasFixedPort: false)) == nil)
         #expect(try names("clusters") == ["kubernetes"])
-        // A cluster that is not stored has other keys at each start.
+        // A cluster without persistent storage gets new keys at each start.
         #expect(try file.add(entry(40_002, seed: 2, hasFixedPort: false)) == nil)
     }
 
@@ -145,7 +145,7 @@ struct KubeconfigFileTests {
     enum SessionEnd: CaseIterable { case exits, isKilled, setsNamespace }
 
     @Test(
-        "any three sessions restore the user's current context, and keep a chosen namespace",
+        "however three sessions end, the user's current context is restored and a chosen namespace is kept",
         arguments: SessionEnd.allCases, SessionEnd.allCases)
     func sessions(first: SessionEnd, second: SessionEnd) throws {
         defer { try? FileManager.default.removeItem(at: folder) }

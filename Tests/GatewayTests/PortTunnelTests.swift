@@ -113,7 +113,7 @@ struct PortTunnelTests {
         ]
         for frame in opening { client.send(writer.bytes(of: frame)) }
         let frames = try frames(client) { frames in
-            // Wait for the separate tasks' final frames, and for the ping, which was sent last.
+            // Wait for all four final frames, which separate tasks send, and for the reply to the closing ping.
             frames.filter { if case .data(_, _, true) = $0 { true } else { false } }.count == 4
                 && frames.contains(.ping(id: 11))
         }

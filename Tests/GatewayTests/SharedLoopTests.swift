@@ -5,7 +5,7 @@ import Simulation
 import TestSupport
 import Testing
 
-/// The sockets and the simulation have one thread, and neither may keep the other waiting.
+/// The sockets and the simulation share one thread, so they must not keep each other waiting.
 @Suite(
     "The gateway's event loop", .contained, .serialized,
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/curl")))

@@ -45,7 +45,7 @@ final class WebSocketClient: Sendable {
                 }
             }
             .connect(host: "127.0.0.1", port: port).wait()
-        // A client that vanishes sends a reset, as a killed process with unread bytes does.
+        // Make closing the socket send a TCP reset, as happens when a process with unread bytes is killed.
         if let options = channel as? any SocketOptionProvider {
             try options.setSoLinger(linger(l_onoff: 1, l_linger: 0)).wait()
         }

@@ -89,7 +89,7 @@ struct CompleterTests {
         }
     }
 
-    @Test("the common prefix is completed, and no blank follows a folder or an equals sign")
+    @Test("a common prefix is completed; no space is added after a folder or an equals sign")
     func shares() {
         func completion(_ words: String...) -> Completion {
             Completion(start: 0, candidates: words)

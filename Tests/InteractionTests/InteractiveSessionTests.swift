@@ -104,7 +104,7 @@ struct InteractiveSessionTests {
     }
 
     @Test(
-        "the history has each command once, but no line that begins with a blank, and no input to a program"
+        "the history stores each command once, and omits a program's input and lines that begin with a space"
     )
     func history() throws {
         let page = try page()
@@ -132,7 +132,7 @@ struct InteractiveSessionTests {
         #expect(page.latest["held"] == false && page.latest["task"]["step"] == 1)
     }
 
-    @Test("the cluster goes on behind the pager, and a job's output appears when the pager closes")
+    @Test("the cluster runs while the pager is open, and a job's output appears after it closes")
     func pager() throws {
         let page = try page()
         page.run("(sleep 2; echo late$?) &")

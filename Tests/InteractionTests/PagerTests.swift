@@ -14,7 +14,7 @@ struct PagerTests {
         return pager
     }
 
-    @Test("space, b, G, / and q do what they do in less")
+    @Test("the keys space, b, G, / and q work as they do in `less`")
     func moves() {
         var pager = pager(35)
         #expect(pager.picture.rows.first == "line 1")

@@ -78,7 +78,7 @@ struct SmallEditorTests {
         #expect(saved("a\nb: port\n", keys) == "a\nb: Xport\n")
     }
 
-    @Test("a second search begins with an empty field, in which Enter alone repeats the first")
+    @Test("a second search starts with an empty field, and Enter alone repeats the first search")
     func findsAgain() {
         let first: [Any] = [Key.control("w"), "port", Key.enter, Key.control("w")]
         let save: [Any] = [Key.enter, "X", Key.control("o"), Key.enter]

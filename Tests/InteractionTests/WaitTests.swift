@@ -27,7 +27,7 @@ struct WaitTests {
         #expect(wait("") == .unknown)
     }
 
-    @Test("a deletion names the grace period of its own pod, if a container still runs")
+    @Test("if a container still runs, the wait for `kubectl delete` names the pod's grace period")
     func deletion() {
         let facts = Wait.Facts(lingering: [("a", 30), ("b", 90)])
         #expect(wait("kubectl delete pod/b", facts) == .gracePeriod(90))
@@ -35,7 +35,7 @@ struct WaitTests {
     }
 
     @Test(
-        "a command that runs until Ctrl-C has no wait to skip",
+        "the learner cannot skip the wait for a command that runs until Ctrl-C",
         arguments: [
             "kubectl get pods -w", "kubectl logs -f web", "kubectl exec web -- tail -f log",
             "ssh cp1 journalctl -fu kubelet", "etcdctl watch a", "kubectl proxy", "sleep infinity",

@@ -176,7 +176,7 @@ struct MemoryFiles: KubectlFiles {
         guard let changes else { throw .readOnly }
         changes.value[path] = .some(bytes)
     }
-    /// A directory is there as soon as it has a file.
+    /// Does nothing, because a directory exists implicitly if it contains a file.
     func makeDirectory(_ path: String) throws(KubectlFileError) {}
     func status(_ path: String) throws(KubectlFileError) -> KubectlFileStatus {
         if isDirectory(path) {

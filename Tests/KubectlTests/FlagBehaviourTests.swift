@@ -150,7 +150,7 @@ struct FlagBehaviourTests {
         #expect(printed.output.hasPrefix("NAME   AGE\np      "))
     }
 
-    @Test("--user of create rolebinding names the subject, not a kubeconfig user")
+    @Test("in `create rolebinding`, --user names the subject, not a kubeconfig user")
     func shadowedFlag() throws {
         let printed = try run(
             "create clusterrolebinding b --clusterrole=view --user=ann --dry-run=client -o name")

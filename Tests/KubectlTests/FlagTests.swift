@@ -9,9 +9,9 @@ import Testing
 
 /// Every flag that a command declares does something, or says that it does not.
 ///
-/// A flag is *acted on* if the command asks for it in one of its sample lines below. Flags without
-/// an effect carry a reason in their declaration (`harmless`, `refused`), and those that are taken
-/// silently must stand in docs/reference/kubectl.md.
+/// A flag has an effect if the command reads it in one of the sample lines below. Every other flag must have a reason
+/// in its declaration (`harmless` or `refused`). Flags that are silently accepted must be listed in
+/// docs/reference/kubectl.md.
 @Suite("kubectl's flags", .contained)
 struct FlagTests {
     /// Sample command lines that cover each command's features. `FLAG` marks where the flag goes.
@@ -242,7 +242,7 @@ struct FlagTests {
         return files
     }()
 
-    /// Runs a sample line, and returns the names of the flags that the command reads, and its output.
+    /// Runs a sample line. Returns the command's output, and the names of the flags that the command read.
     private static func read(_ path: String, _ sample: String, _ words: [String]) throws
         -> (names: Set<String>, printed: Printed)
     {
@@ -320,7 +320,7 @@ struct FlagTests {
         #expect(silent.map(\.name) == [])
     }
 
-    @Test("an unsupported flag is refused by name, unless it has upstream's default value")
+    @Test("an unsupported flag causes an error that names it, unless it has upstream's default")
     func refusals() throws {
         for command in Self.all {
             for flag in command.flags {

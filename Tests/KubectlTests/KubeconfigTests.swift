@@ -76,7 +76,7 @@ struct KubeconfigTests {
         #expect(try run(["config view"], config: "/none").printed[0].code == 0)
     }
 
-    @Test("config edits an entry in its own file; new entries and current-context go to the first")
+    @Test("`config` edits entries in place; new entries and current-context go to the first file")
     func changes() throws {
         let (printed, files) = try run([
             "config use-context bert", "config set-context bert --namespace=x",
@@ -136,7 +136,7 @@ struct KubeconfigTests {
     }
 
     @Test(
-        "invalid base64 fails both get and config view, and the error names the file",
+        "invalid base64 makes both `get` and `config view` fail, and the error names the file",
         arguments: [
             ("certificate-authority-data: aGVs!G8K", "", 4),
             ("", "client-certificate-data: aGVsbG8", 4), ("", "client-key-data: aGV$bG8K", 3),

@@ -101,7 +101,7 @@ struct KubectlWordsTests {
         ],
     ]
 
-    @Test("tables show the server's columns, wide ones only when asked for")
+    @Test("tables show the server's columns, and include wide columns only on request")
     func tables() throws {
         func get(_ line: String, path: String = "/api/v1/namespaces/default/pods") throws -> String
         {

@@ -45,7 +45,7 @@ struct FakeHost: KubectlHost {
         throw .message("bind: address already in use")
     }
 
-    /// Enough for these tests: `^`, `$` and literal text.
+    /// Supports only what these tests need: `^`, `$` and literal text.
     func matcher(of pattern: String) -> (@Sendable (String) -> Bool)? {
         if pattern == "(" { return nil }
         let plain = pattern.filter { !"^$\\*".contains($0) }

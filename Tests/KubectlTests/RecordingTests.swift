@@ -55,7 +55,7 @@ struct RecordingTests {
             "GET /apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1",
             ["spec": ["holderIdentity": "node-1", "renewTime": "2026-11-22T11:11:29.540907Z"]])
         let printed = try kubectl(shellWords(command), simulation, server)
-        // Events and the node's pods are not among the answers.
+        // Compare only the first part, because the fake server has no events and no pods for the node.
         func head(_ text: String) -> [String] {
             let lines = text.components(separatedBy: "\n")
             return Array(
@@ -64,7 +64,7 @@ struct RecordingTests {
         #expect(head(printed.output) == head(wanted))
     }
 
-    @Test("lists print as the List that kubectl makes")
+    @Test("a list is printed as a List object, as kubectl prints it")
     func lists() throws {
         let file = "04-job-raw-and-output-formats.txt"
         let wanted = try Recordings.output(of: "kubectl get jobs -o json", in: file)

@@ -10,7 +10,7 @@ import Testing
 struct RepairTests {
     let simulation = Simulation(seed: 1)
 
-    /// The line's output, and what it asked the server to change.
+    /// Runs a command line. Returns its output, and the changes that it requested from the server.
     private func run(
         _ line: String, files: MemoryFiles = MemoryFiles(), _ answers: [String: Value]
     ) throws -> (printed: Printed, changes: [String], bodies: [Value]) {
@@ -56,7 +56,7 @@ struct RepairTests {
         "PATCH \(sets)/d": ["metadata": ["name": "d"]],
     ]
 
-    @Test("a DaemonSet's history is that of its controller revisions")
+    @Test("`rollout history` lists the controller revisions of a DaemonSet")
     func history() throws {
         let (printed, _, _) = try run("rollout history ds/d", Self.rollout)
         #expect(
@@ -159,7 +159,7 @@ struct RepairTests {
 
     // MARK: - Certificates and pruning
 
-    @Test("a certificate is approved once, and not after it was denied")
+    @Test("a certificate request is approved only once, and cannot be approved after a denial")
     func certificates() throws {
         let path = "/apis/certificates.k8s.io/v1/certificatesigningrequests/c"
         func answers(_ type: String?) -> [String: Value] {

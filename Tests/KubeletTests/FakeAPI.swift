@@ -162,7 +162,7 @@ final class FakeAPI: APITransport, Sendable {
             if change["$patch"].string == "delete" {
                 if let place { items.remove(at: place) }
             } else if let place {
-                // Omitted fields are kept. Null deletes a field, except `lastProbeTime`, whose value is null.
+                // Omitted fields are kept. Null deletes a field, but is a valid value for `lastProbeTime`.
                 for (name, value) in change.object ?? Object() {
                     items[place][name] = value.isNull && name != "lastProbeTime" ? nil : value
                 }

@@ -16,7 +16,7 @@ struct StreamTerminalTests {
         return (line.text, String(decoding: shown, as: UTF8.self))
     }
 
-    @Test("erase, word erase and kill edit a line as in Linux; arrow keys are ignored")
+    @Test("the erase, word-erase and kill keys edit a line as in Linux; arrow keys are ignored")
     func editing() {
         #expect(typed("ab\u{7f}c") == ("ac", "ab\u{8} \u{8}c"))
         #expect(typed("ls -l x\u{17}\u{17}").line == "ls -l")

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Tutor
 
-/// The moves of the model test in an exam: two terminals at its first task, a failing disk, and the clock.
+/// Plays an exam for the model test. The moves involve two terminals at the first task, a failing disk, and the clock.
 ///
 /// The model of a cluster is the list of the changes that were typed into it.
 final class ExamGame {

@@ -162,8 +162,7 @@ struct LabSessionTests {
         for path in ["../x", "/tmp/x", "a/../../x", ".hidden"] {
             #expect(bench.type("save \(path)").contains("work"), "\(path)")
         }
-        // Check that the prompt words above, such as `hint`, have left nothing for `undo` to
-        // revert.
+        // Check that the prompt words above, such as `hint`, have left nothing for `undo` to revert.
         #expect(bench.type("undo").contains("no command to take back"))
     }
 
@@ -197,7 +196,7 @@ struct LabSessionTests {
     }
 
     @Test(
-        "`undo` reverts a finished visit to a container's shell as a whole, and skips read-only commands"
+        "`undo` reverts all commands of a finished container shell together, and skips read-only commands"
     )
     func nested() throws {
         let bench = try Bench()
@@ -259,8 +258,7 @@ struct LabSessionTests {
         #expect(bench.type("reset").contains("taken back (2): back at the start of step look"))
         #expect(bench.work("kept") == "x\n")
         #expect(bench.type("ls; kubectl get cm prices").contains("prices   1"))
-        // `undo` removes the file that the command has written, but not the file that came from
-        // outside.
+        // `undo` removes the file that the command wrote, but keeps the file that was created outside Kubarium.
         try "mine\n".write(
             toFile: bench.folder.path + "/work/mine", atomically: true, encoding: .utf8)
         #expect(bench.type("cat mine").contains("mine"))
@@ -350,8 +348,7 @@ struct LabSessionTests {
         let verdict = judge.verdict(of: proof)
         #expect(verdict.outcome == .passed)
         #expect(verdict.points == 3)
-        // The proof must still pass after mail programs, editors or git have changed its line
-        // endings.
+        // The proof must still pass after mail programs, editors or git have changed its line endings.
         for saved in [
             proof.replacing("\n", with: "\r\n"), String(proof.dropLast()), proof + "\n \n",
         ] {
@@ -367,7 +364,7 @@ struct LabSessionTests {
         try grade(["ann.txt": proof, "bob.txt": other, "eve.txt": forged], bench)
     }
 
-    /// Grades a folder of proofs. Steps done without their solution count, and a copy is detected.
+    /// Grades a folder of proofs. Steps must earn points unless their solution was shown. A copy must be detected.
     private func grade(_ files: [String: String], _ bench: Bench) throws {
         let folder = FileManager.default.temporaryDirectory
             .appendingPathComponent("kubarium-proofs-\(UUID().uuidString)")

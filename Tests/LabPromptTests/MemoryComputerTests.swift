@@ -12,7 +12,7 @@ import UserFiles
 
 @Suite("A lab session on a computer without a disk", .contained)
 struct MemoryComputerTests {
-    @Test("labs are read, and work is saved and resumed, through the protocol Computer alone")
+    @Test("a session reads labs, saves work and resumes it using only the `Computer` protocol")
     func resume() throws {
         let root = NSTemporaryDirectory() + "kubarium-memory-" + UUID().uuidString
         try MemoryComputer().run {

@@ -17,8 +17,8 @@ import UserFiles
 import Phrases
 import Userland
 
-/// Plays random sequences of everything that touches stored work, and compares the workspace folder
-/// and the score with a plain model after each move. `STORED_WORK_SEEDS=100` plays more seeds.
+/// Plays random sequences of the actions that affect stored work. After each move, compares the workspace folder and
+/// the score with a simple model. `STORED_WORK_SEEDS=100` plays more seeds.
 @Suite("Stored work under random use", .contained)
 struct StoredWorkModelTests {
     private static func seeds(usually count: UInt64) -> ClosedRange<UInt64> {
@@ -53,7 +53,7 @@ struct StoredWorkModelTests {
     }
 }
 
-/// Two windows on one workspace and one state folder, and what the folder should hold.
+/// Two windows that share a workspace and a state folder, together with the files that are expected there.
 private final class Game {
     private typealias Files = [String: String]
 
@@ -66,7 +66,7 @@ private final class Game {
     private var random: SeededGenerator
     private var windows: [TestLearner.Window] = []
     private var files: Files = [Game.secret.name: Game.secret.text]
-    /// Maps a command's text to the folder's files before the command, and to the names of the files that it changed.
+    /// For each command's text: the folder's files before the command ran, and the names of the files that it changed.
     private var history: [String: (before: Files, names: Set<String>, move: Int)] = [:]
     /// Maps each file name to the move that last changed the file.
     private var changed: [String: Int] = [:]
@@ -168,7 +168,7 @@ private final class Game {
         return shown
     }
 
-    /// Runs a real editor on a copy of a file outside the home, with a random exit code, and saves the text to `name`.
+    /// Edits a file outside the home with a real editor that exits with a random code. Saves the text to `name`.
     private func edit(_ name: String, in window: TestLearner.Window) throws {
         let text = "edited \(log.count)"
         let code = pick([0, 1])
@@ -203,7 +203,8 @@ private final class Game {
         _ = type(line, in: window)
     }
 
-    /// `undo` may restore only the files that its command changed, and must do so if nothing has changed them since.
+    /// `undo` may restore only the files that the undone command changed. It must restore each of those files that has
+    /// not changed since.
     private func undo(in window: TestLearner.Window) throws {
         let shown = type("undo", in: window)
         defer { lastReplay = log.count }
@@ -255,7 +256,8 @@ private final class Game {
         if let lab { layOut(lab, isNew: number == nil) }
     }
 
-    /// Opening a lab writes its file if that file is missing, or is an unchanged file of another lab.
+    /// Models opening a lab. The lab's file is written if it is missing and `isNew` is true, or if an unedited file of
+    /// any lab is in its place.
     private func layOut(_ lab: Lab, isNew: Bool) {
         let present = files["task.yaml"]
         if present == nil ? isNew : labs.map(TestLearner.task).contains(present) {
@@ -263,7 +265,7 @@ private final class Game {
         }
     }
 
-    /// `submit` at the prompt changes only the files of hand-ins, and names each one that it replaces.
+    /// `submit` at the prompt changes only hand-in files, and names each file that it replaces.
     private func handIn(_ line: String, in window: TestLearner.Window) throws {
         let shown = type(line, in: window)
         for (name, text) in learner.files where name.hasSuffix(".proof") {

@@ -25,7 +25,7 @@ struct WindowTests {
                 width: 80, Texts(language)))
     }
 
-    @Test("help explains a term in English or Chinese, and a search lists the term's lab first")
+    @Test("`help` explains a term in English or Chinese; a search lists the term's lab first")
     func terms() throws {
         let help = PromptHelp(Texts(.english), width: 77)
         #expect(help.explanation(of: "Quorums") == help.explanation(of: "法定人数"))
@@ -37,7 +37,7 @@ struct WindowTests {
         #expect(LabList.search(for: "QUORUM", in: labs).map(\.number) == [23, 39])
     }
 
-    @Test("progress repeats the missed questions of a finished lab, and gives the answers last")
+    @Test("`progress` repeats the missed questions of a finished lab, and gives the answers last")
     func missedQuestions() throws {
         let lab = try RealLab.lab("02-watch")
         var book = ProgressBook()
@@ -69,7 +69,7 @@ struct WindowTests {
         #expect(OwnLines.wrapped("## a ` b c d e", to: 10) == "## a ` b c\n## d e")
     }
 
-    @Test("a picture that would push the verdict off the screen is replaced by its draw command")
+    @Test("if a picture would push the verdict off the screen, its `draw` command is shown instead")
     func tallPicture() throws {
         let scene = try #require(try RealLab.lab("00-first-steps").steps.compactMap(\.scene).first)
         func text(rows: Int) -> String {

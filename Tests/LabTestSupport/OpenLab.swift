@@ -8,7 +8,7 @@ import TestSupport
 import Transcript
 import Tutor
 
-/// A lab that is open in a window. Each of `steps` has the lines of one step, called `s1`, `s2` and so on.
+/// A lab that is open in a window. Each item of `steps` has the lines of one step. The steps are named `s1`, `s2`, etc.
 package struct OpenLab {
     /// The head of a lab with three control-plane nodes.
     package static let highlyAvailable = "profile: ha"

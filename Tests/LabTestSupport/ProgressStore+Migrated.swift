@@ -3,7 +3,7 @@ import Migration
 package import SavedWork
 
 extension ProgressStore {
-    /// A store as the commands make it.
+    /// Creates a store in the same way as the commands do.
     package init(folder: String, spareRoot: String? = nil) {
         self.init(folder: folder, spareRoot: spareRoot, formats: Migrator())
     }

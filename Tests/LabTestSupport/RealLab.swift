@@ -11,7 +11,7 @@ import Tutor
 package enum RealLab {
     package static let names = LabLibrary(root: root, language: .english).names
 
-    /// The labs that the tests of whole labs play: all, or those named in `LABS=3,21`.
+    /// The labs to play in whole-lab tests: all labs, unless `LABS` names some, as in `LABS=3,21`.
     package static let chosen: [String] = {
         guard let list = ProcessInfo.processInfo.environment["LABS"] else { return names }
         return list.split(separator: ",").map { word in

@@ -1,4 +1,4 @@
-/// A small lesson with a prediction, a guard, a drawing and a last question, as one file.
+/// A small single-file lesson that has a prediction, a guard, a drawing and a final question.
 package enum SampleLesson {
     package static let text = """
         ---

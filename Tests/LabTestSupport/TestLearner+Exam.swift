@@ -6,7 +6,7 @@ import Tutor
 extension TestLearner {
     /// Stores an exam that ends at second 1600. Its tasks are the building task `task` and a repair.
     ///
-    /// The solution of the usual task earns 6 of 10 points without its last command.
+    /// For the default task, the solution without its last command earns 6 of 10 points.
     package func storeExam(isMock: Bool, task: String = "blue-green-switch") throws {
         let paper = try ExamPaper(
             word: "1", tasks: 2, minutes: 10, level: 1, curriculum: "cka", isMock: isMock)

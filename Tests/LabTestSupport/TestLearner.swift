@@ -15,8 +15,8 @@ package import Labs
 
 /// A learner's computer: two small labs, a workspace, a state folder, and windows on them.
 ///
-/// Both labs have the steps `one`, `two` and `three`, each done by a ConfigMap of that name and
-/// worth 2 points, and each lab has a different file `task.yaml`.
+/// Both labs have the steps `one`, `two` and `three`. Each step is worth 2 points, and is done when a ConfigMap with
+/// the step's name exists. Each lab has a different file `task.yaml`.
 package final class TestLearner {
     package let folder = NSTemporaryDirectory() + "kubarium-learner-" + UUID().uuidString
     package let state: String
@@ -78,7 +78,7 @@ package final class TestLearner {
         return files
     }
 
-    /// Runs `body` while attempts cannot be read or written. A file blocks the path, because root ignores permissions.
+    /// Runs `body` while attempts are inaccessible. A file blocks their path, because root ignores permissions.
     package func withFailingDisk<Result>(_ body: () throws -> Result) throws -> Result {
         let attempts = state + "/attempts"
         let aside = folder + "/aside"
@@ -127,7 +127,7 @@ package final class TestLearner {
     /// One running Kubarium.
     package final class Window {
         package let labSession: LabSession
-        /// It answers yes to "Go on where you were?", unless a test changes that.
+        /// The host, which answers yes to "Go on where you were?" unless a test changes its answer.
         package let host: TestHost
         private let screen = Screen()
 
@@ -167,7 +167,7 @@ package final class TestLearner {
             return screen.text.withLock { exchange(&$0, with: "") }
         }
 
-        /// Kills the session without letting it save. If `line` is set, the kill comes one second after it starts.
+        /// Kills the session without letting it save. If `line` is set, the kill comes one second into that command.
         package func kill(typing line: String?) {
             guard let line, !hasEnded else { return }
             _ = start(line)

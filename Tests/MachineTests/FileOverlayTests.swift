@@ -98,7 +98,7 @@ struct FileOverlayTests {
         #expect(["/c", "/a/b", "/a/new"].map(files.text) == ["newer", "mine", "newer"])
     }
 
-    @Test("volatile directories and mirrored files have no records; a file moved out has one")
+    @Test("volatile and mirrored files have no records; a file moved out of the mirror gets one")
     func leftOut() throws {
         var disk = Disk()
         let files = try fresh()

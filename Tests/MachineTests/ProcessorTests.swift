@@ -25,7 +25,7 @@ struct ProcessorTests {
         }
     }
 
-    @Test("computed work is slowed by a limit and by a neighbour, but a short command is not")
+    @Test("a CPU limit or a busy neighbour slows long work, but a limit spares a short command")
     func throttling() {
         let simulation = Simulation(seed: 1)
         let processors = Processors(simulation, count: 1)

@@ -58,7 +58,7 @@ struct PKITests {
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
         let leaf = try #require(
             try authority.issue(commonName: "kube-apiserver", for: .server).chain.first)
-        /// The 20 bytes of a key's hash, after the extension's identifier and its lengths.
+        /// Returns the 20-byte key hash that follows `start`, which is an extension's identifier and length fields.
         func key(in certificate: [UInt8], after start: [UInt8]) throws -> ArraySlice<UInt8> {
             let range = try #require(certificate.firstRange(of: start))
             return certificate[range.upperBound...].prefix(20)
@@ -70,7 +70,7 @@ struct PKITests {
     }
 
     /// A real client may have created the certificate with a clock that is slightly ahead.
-    @Test("a certificate whose validity starts in seconds is accepted, but not one of tomorrow")
+    @Test("a certificate is accepted seconds before its validity starts, but not a day before")
     func clockSkew() throws {
         let authority = try CertificateAuthority(commonName: "ca", simulation: simulation)
         let chain = try authority.issue(commonName: "a", names: ["a"], for: .server).chain
@@ -106,7 +106,7 @@ struct PKITests {
             .verifyClient(chain: old.chain, now: now.advanced(by: .hours(-24 * 360)))
     }
 
-    @Test("a socket's certificate is valid for the socket CA and for the cluster's CA")
+    @Test("a socket's certificate can be verified with the socket CA or with the cluster's CA")
     func socketAuthority() throws {
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
         let now = simulation.now

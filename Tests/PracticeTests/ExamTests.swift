@@ -179,7 +179,7 @@ struct ExamTests {
         for line in try solution(in: window, at: testLearner) { window.type(line) }
     }
 
-    /// A window whose clock is `now`, in the first task of the exam of `order`.
+    /// Returns a window that is in the first task of the exam that `order` describes. The window's clock reads `now`.
     private func sit(_ order: ExamRunner.Order, at testLearner: TestLearner, now: Locked<Int>)
         throws
         -> TestLearner.Window
@@ -303,7 +303,7 @@ struct ExamTests {
         window.labSession.exam(.begin(set))
         #expect(window.type("ls").contains("mine"))
         try repair(in: window, at: testLearner)
-        // The teacher ends the exam, and then the session reads the earlier order once more.
+        // The teacher ends the exam, and then the session receives the original, now outdated, order again.
         now.withLock { $0 = 2100 }
         try SeatFolder(testLearner.store).reschedule(examWith: "w", end: 2100, reportTime: 2100)
         window.labSession.exam(.begin(set))
@@ -337,7 +337,7 @@ struct ExamTests {
     }
 
     @Test(
-        "with a class word, an exam task counts under the learner's name with or without accents, but under no other name"
+        "with a class word, an exam task earns points only under the learner's own name, with or without accents"
     )
     func copied() throws {
         let testLearner = try TestLearner(root: BuiltProgram.root)

@@ -222,7 +222,7 @@ struct MockExamTests {
     }
 
     @Test(
-        "if Kubarium's test, such as a reboot, breaks a goal, the review and `check` name that test"
+        "if a goal stops holding after a test such as a reboot, the review and `check` name that test"
     )
     func lapse() throws {
         let learner = try TestLearner(root: BuiltProgram.root)
@@ -266,7 +266,7 @@ struct MockExamTests {
     }
 
     @Test(
-        "`exam` and `drill` work after `ssh`, and the note on a missing kubectl does not call a node a container"
+        "`exam` and `drill` work after `ssh`, and the note about a missing kubectl says machine, not container"
     )
     func onMachine() throws {
         let learner = try TestLearner(root: BuiltProgram.root)

@@ -31,7 +31,7 @@ struct PromptTests {
         try body(terminal, folder)
     }
 
-    @Test("a typed line that fills its row exactly ends with a line break of its own")
+    @Test("a typed line that exactly fills its row is followed by an extra line break")
     func fullRow() throws {
         try withTerminal([]) { terminal, _ in
             terminal.resize(columns: 40)
@@ -212,7 +212,7 @@ struct PromptTests {
         }
     }
 
-    @Test("without an editor on the computer, vi is Kubarium's own, and :q! makes no file")
+    @Test("a built-in `vi` is used if the computer has no editor, and :q! creates no file")
     func ownVi() throws {
         try withTerminal([], environment: ["PATH": "/nowhere", "EDITOR": "", "VISUAL": ""]) {
             terminal, _ in
@@ -225,7 +225,7 @@ struct PromptTests {
         }
     }
 
-    @Test("without nano there is a small editor, and less shows a screen at a time")
+    @Test("a built-in editor is used if `nano` is missing; `less` pages its output")
     func screens() throws {
         try withTerminal([], environment: ["PATH": "/nowhere"]) { terminal, _ in
             terminal.send("nano a.txt\r")

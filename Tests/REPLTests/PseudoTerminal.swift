@@ -13,7 +13,7 @@ final class PseudoTerminal {
         var description: String
     }
 
-    /// Starts a program in a session of its own, whose terminal is ours.
+    /// Starts a program in a new POSIX session, with this pseudo-terminal as its controlling terminal.
     init(_ arguments: [String], environment: [String: String]) throws {
         master = open("/dev/ptmx", O_RDWR | O_NOCTTY)
         var lock: Int32 = 0
@@ -27,14 +27,14 @@ final class PseudoTerminal {
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
         defer { posix_spawn_file_actions_destroy(&actions) }
-        // The first terminal that the leader of a session opens controls it.
+        // The first terminal that a session leader opens becomes the session's controlling terminal.
         posix_spawn_file_actions_addopen(&actions, 0, slave, O_RDWR, 0)
         posix_spawn_file_actions_adddup2(&actions, 0, 1)
         posix_spawn_file_actions_adddup2(&actions, 0, 2)
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
         defer { posix_spawnattr_destroy(&attributes) }
-        // POSIX_SPAWN_SETSID, and POSIX_SPAWN_SETSIGMASK: the test's own thread blocks signals.
+        // Set POSIX_SPAWN_SETSID. Also set POSIX_SPAWN_SETSIGMASK, because the test's own thread blocks signals.
         posix_spawnattr_setflags(&attributes, 0x80 | 0x08)
         let words: [UnsafeMutablePointer<CChar>?] = arguments.map { strdup($0) } + [nil]
         let settings = environment.map { "\($0.key)=\($0.value)" }
@@ -50,7 +50,7 @@ final class PseudoTerminal {
     deinit {
         kill(child, SIGKILL)
         close(master)
-        // While a zombie of ours is left, Swift Testing never sees the end of an exit test.
+        // Reap the child. While this process has a zombie child, Swift Testing never sees an exit test end.
         waitpid(child, nil, 0)
     }
 
@@ -64,8 +64,8 @@ final class PseudoTerminal {
         _ = ioctl(master, UInt(TIOCSWINSZ), &size)
     }
 
-    /// Stops the program as a debugger would, gives its terminal the settings that an outer shell
-    /// leaves, and lets it go on.
+    /// Stops the program as a debugger would, resets the terminal's settings as an outer shell would, and then resumes
+    /// the program.
     func stopAndContinue() throws {
         // Stop the whole process group, as a shell does, because after a snapshot the prompt runs in a child process.
         kill(-child, SIGSTOP)

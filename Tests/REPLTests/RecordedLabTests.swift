@@ -7,7 +7,7 @@ import Testing
 struct RecordedLabTests {
     private static let prompt = "[root@server4-master ~]$ "
 
-    @Test("record prints instructions, and its lab can be linted, verified, run and handed in")
+    @Test("`record` prints instructions, and its lab can be linted, verified, run and handed in")
     func recordedLab() throws {
         let program = BuiltProgram.url.path
         let folder = NSTemporaryDirectory() + "kubarium-record-" + UUID().uuidString

@@ -24,7 +24,7 @@ final class SavedWorkCommandTests {
         [
             "TERM": "xterm", "LANG": "C.UTF-8", "INPUTRC": "/dev/null",
             "KUBARIUM_STATE": folder + "/state",
-            // `restore` also lists the trash among the temporary files, which other tests fill.
+            // Use a private folder, because `restore` also lists the trash in TMPDIR, which other tests fill.
             "TMPDIR": folder,
         ]
     }
@@ -54,7 +54,7 @@ final class SavedWorkCommandTests {
         return text
     }
 
-    /// Types `lines` at a terminal, and kills the program at the prompt after the last.
+    /// Types `lines` at a terminal, waits for the next prompt, and kills the program.
     private func kill(_ arguments: String..., after lines: [String]) throws {
         let terminal = try PseudoTerminal([program] + arguments, environment: environment)
         for line in lines {
@@ -72,7 +72,7 @@ final class SavedWorkCommandTests {
         try? String(contentsOfFile: folder + "/" + name, encoding: .utf8)
     }
 
-    @Test("restore lists what commands removed or replaced, and brings it back")
+    @Test("`restore` lists the files that commands removed or replaced, and brings them back")
     func restore() throws {
         for name in ["a", "b", "c"] { try put(name, "w/" + name) }
         chmod(folder + "/w/a", 0o755)
@@ -104,7 +104,7 @@ final class SavedWorkCommandTests {
         #expect(text("03-downward-env.proof")?.contains("private.txt") == false)
         #expect(try run("attempts", "3").contains(/2 +2 +1\/5 +\d\/15 +--continue goes on here/))
         #expect(try run("run", "3", "--continue").contains("kubarium run 3 --attempt 1"))
-        // On another computer, with only the worse attempt.
+        // Simulate another computer, which has only the worse attempt.
         try FileManager.default.removeItem(atPath: folder + "/state")
         try run("run", "3", lines: Self.firstStep)
         #expect(try run("submit", "3").contains("so it stays\nyour teacher will see: \(points)/15"))
@@ -136,7 +136,7 @@ final class SavedWorkCommandTests {
     }
 
     @Test(
-        "submit warns if and only if grade would assign the file to another learner",
+        "`submit` warns if and only if `grade` would assign the file to another learner",
         arguments: [
             ("ann", "Bob", "03-downward-env.proof", false),
             ("ann", "Ann Lee", "03-downward-env.proof", true),
@@ -175,7 +175,7 @@ final class SavedWorkCommandTests {
             said.contains(#"class word is "autumn""#) && said.contains("your name, ann"), "\(said)")
     }
 
-    @Test("--proof is checked at the start, written after each command, and stays with its lab")
+    @Test("the --proof file is checked at startup, written after each command, and tied to one lab")
     func proof() throws {
         let refusal = try run("--proof", "nowhere/p", lines: ["echo typed"], code: 1)
         #expect(refusal == "kubarium: nowhere/p cannot be written: no such file or directory\n")

@@ -44,7 +44,7 @@ enum Drawing {
         }
     }
 
-    /// One line per member. The bar in a log follows the last committed entry.
+    /// Draws one line per member. In each log, a bar is drawn after the last committed entry.
     static func state(_ stage: Stage) -> String {
         stage.everyone.map { id in
             guard let node = stage.actors[id]?.node else { return "\(id) down" }
@@ -61,7 +61,7 @@ enum Drawing {
         }.joined(separator: "\n")
     }
 
-    /// What each member of the leader's group is known to have.
+    /// Draws how much of the log each member has, as far as the leader knows.
     static func quorum(_ node: RaftNode<Word>) -> String {
         var lines: [String] = []
         for id in node.membership.everyone {

@@ -13,7 +13,7 @@ struct LinearizabilityTests {
             let words = line.split(separator: " ").map(String.init)
             let value = Int(words[0].dropFirst()) ?? 0
             let isWrite = words[0].first == "w"
-            // A write's id is its value; a read's must only be unique.
+            // A write's ID is the written value. A read's ID only needs to be unique.
             let id = isWrite ? value : 1000 + number
             history.call(id, register: 0, isWrite: isWrite, at: Int(words[1]) ?? 0)
             if let end = Int(words[2]) {

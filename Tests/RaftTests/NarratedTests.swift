@@ -31,7 +31,7 @@ struct NarratedTests {
         try stage.play("campaign 5, deliver 4, lose, propose 5 y, lose, crash 5, heal, restart 1")
         try stage.play("tick 2 20, tick 3 20, tick 4 20, lose, campaign 1, deliver")
         try stage.play("campaign 1, cut 1 4, deliver 8, lose")
-        // The bug: x is on three of five members and is applied, although it is from an earlier term.
+        // Simulate the bug: apply x because three of five members have it, although it is from an earlier term.
         let leader = try #require(stage.actors[1]?.node)
         let reached = leader.membership.quorum.reached {
             leader.leadership.progress[$0]?.match ?? 0
@@ -47,7 +47,7 @@ struct NarratedTests {
         #expect(violation.hasPrefix("leader completeness: 5 leads"))
     }
 
-    @Test("a vote that does not survive a crash elects two leaders, and the checker sees it")
+    @Test("the checker detects the two leaders that are elected if a crash loses a vote")
     func forgottenVote() throws {
         var stage = Stage()
         try stage.play("group 3, campaign 1, campaign 2, deliver 2")

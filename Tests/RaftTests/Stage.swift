@@ -18,7 +18,7 @@ struct Stage {
         var base = SnapshotMetadata(position: Position(), membership: Membership())
         var baseWords: [String] = []
         var entries: [Entry<Word>] = []
-        /// The states that came with snapshots.
+        /// The states that this member has received in snapshots.
         var arrived: [Position: [String]] = [:]
     }
     struct Letter {

@@ -140,8 +140,7 @@ struct SavedAttemptTests {
     func refused() throws {
         let window = try learner.window(lab: lab)
         window.type("kubectl create configmap one", "export PATH=$PATH:/opt")
-        // Refuse each proof that contains the command `export PATH`, so that only the first proof
-        // is left.
+        // Refuse each proof that contains the command `export PATH`, so that only the first proof is left.
         let judge = Judge(lab, learner.workbench)
         _ = finish(window)
         let best = try #require(
@@ -221,7 +220,7 @@ struct SavedAttemptTests {
         #expect(attempts.unfinished == 2)
     }
 
-    @Test("the next lab keeps the learner's seed, and submit prefers that seed")
+    @Test("the next lab keeps the learner's seed, and `submit` prefers that seed")
     func learnersSeed() throws {
         _ = finish(try learner.window(lab: try learner.library.lab("2")))
         let window = try TestLearner.Window(
@@ -350,7 +349,7 @@ struct SavedAttemptTests {
     }
 
     @Test(
-        "continuing an attempt without --workspace names the workspace folder that the attempt had",
+        "if an attempt is continued without --workspace, a message names its original workspace folder",
         arguments: [true, false])
     func continueWithoutWorkspace(hasWorkspace: Bool) throws {
         try learner.window(lab: lab).type("echo n > notes")

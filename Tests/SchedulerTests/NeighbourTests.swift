@@ -53,7 +53,7 @@ struct NeighbourTests {
         )
     }
 
-    @Test("a pod goes to a domain that has the pods that its affinity requires")
+    @Test("a pod is placed in a domain whose pods satisfy its required affinity")
     func affinity() {
         let cluster = Self.cluster(["a1": [Self.pod("db", app: "db")]])
         let near = Self.places(Self.pod("web", Self.near("db", "zone")), cluster)

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("The search for feasible nodes", .contained)
 struct NodeSearchTests {
-    @Test("a search tests all nodes of a small cluster, but a part or a named node of a large one")
+    @Test("a small cluster is searched fully; in a large one, only some or named nodes are tested")
     func turns() {
         var search = NodeSearch()
         func tested(_ count: Int, named: [Int] = []) -> [Int] {

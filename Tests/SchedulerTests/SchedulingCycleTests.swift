@@ -152,7 +152,7 @@ struct SchedulerCacheTests {
         return pod
     }
 
-    @Test("a pod that is cached before its node counts whenever the node is added or re-added")
+    @Test("a node that is added or re-added includes the requests of pods that were cached first")
     func early() {
         var cache = SchedulerCache()
         cache.setPod(bound("first"))

@@ -151,7 +151,7 @@ struct PodFieldTests {
         }
     }
 
-    /// Returns a type's fields, and the subfields of those marked `acts`. `key` indexes `treatments`.
+    /// Returns a type's fields, and the subfields of each field marked `acts`. `key` is a key of `treatments`.
     private func fields(of name: String = "core/v1.PodSpec", at path: String = "spec") throws
         -> [(key: String, path: String)]
     {
@@ -180,7 +180,7 @@ struct PodFieldTests {
 
     @Test("the prompt names each announced field, wherever in the spec it can occur")
     func announced() throws {
-        // A name with a value, such as `protocol: SCTP`, means that other values are simulated.
+        // An entry with a value, such as `protocol: SCTP`, means that only this value is not simulated.
         let named = UnsimulatedFields.all[0].names.map { String($0.prefix { $0 != ":" }) }
         let all = try fields()
         let announced = all.filter { treatments[$0.key] == .announced }.map(\.path)

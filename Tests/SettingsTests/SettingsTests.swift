@@ -58,7 +58,7 @@ struct SettingsTests {
     }
 
     @Test(
-        "a feature gate or a timeout that would be ignored ends the program",
+        "a program refuses to start with an unsimulated feature gate or timeout",
         arguments: ["--feature-gates=SidecarContainers=false", "--request-timeout=1s"])
     func refusing(_ flag: String) throws {
         let read = try settings(.apiServer, flag)

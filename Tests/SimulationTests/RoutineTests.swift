@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Routines", .contained)
 struct RoutineTests {
-    /// When each executed pass ran, and the total number of passes, including skipped ones.
+    /// The times of the passes that really ran, and the total number of passes, including skipped ones.
     private struct Record {
         var passes: [SimulatedInstant] = []
         var count = 0
@@ -106,7 +106,7 @@ struct RoutineTests {
         #expect(record.value.passes.dropFirst() == [end.advanced(by: .seconds(5))])
     }
 
-    @Test("input in a steady cluster runs an overdue renewal before any poll")
+    @Test("when a steady cluster gets input, an overdue renewal runs before any poll")
     func catchUp() throws {
         let simulation = Simulation(seed: 1)
         let renewals = start(Routine(simulation, .renewal, every: .seconds(10)), in: simulation)

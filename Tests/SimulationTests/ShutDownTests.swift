@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Shutting a simulation down", .contained)
 struct ShutDownTests {
-    /// Refers to itself, as components do through their handlers.
+    /// An object that refers to itself, as components do through their handlers.
     private final class Part: Sendable {
         let partner: Confined<Part?>
 
@@ -16,7 +16,7 @@ struct ShutDownTests {
         }
     }
 
-    /// Returns a box that survives the shutdown, which resets the tested simulation's own boxes.
+    /// Returns a box that belongs to another simulation, because a shutdown resets the tested simulation's boxes.
     private func notebook<Value>(_ value: Value) -> Confined<Value> {
         Confined(Simulation(seed: 2), value)
     }

@@ -25,7 +25,7 @@ struct SimulationTests {
             log.value == ["a@1.0 seconds", "also a@1.0 seconds", "b@2.0 seconds", "c@3.0 seconds"])
     }
 
-    @Test("an answer that comes late gives the same order and number of jobs as one given at once")
+    @Test("the order and number of jobs are the same whether an answer comes late or at once")
     func standsStill() {
         let runs = [false, true].map { isLate in
             let simulation = Simulation(seed: 1)

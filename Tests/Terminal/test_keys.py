@@ -70,7 +70,7 @@ class ServedKeysTests(InFolder):
     def test_the_folders_of_earlier_releases_get_keys_once_and_keep_their_objects(self):
         self.serve("--nodes", "0", "--seed", "3", "--kubeconfig", "computable")
         self.stop()
-        archive = max((ROOT / "Tests/Releases").glob("*/stored.tar.gz"))
+        archive = ROOT / "Tests/Releases/release-5/stored.tar.gz"  # The last release without cluster.key.
         with tarfile.open(archive) as files:
             files.extractall(self.folder, **({"filter": "data"} if hasattr(tarfile, "data_filter") else {}))
         for name in ["data-serve", "data-prompt"]:

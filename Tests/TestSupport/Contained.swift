@@ -13,7 +13,7 @@ import UserFiles
 package struct Contained: SuiteTrait, TestTrait, TestScoping {
     package let isRecursive: Bool
 
-    /// Traits are created before any test's arguments, which may read files already.
+    /// Installs the real computer now, because a test's arguments, which are created after its traits, may read files.
     fileprivate init(isRecursive: Bool) {
         self.isRecursive = isRecursive
         ThisComputer.install(LinuxComputer())
@@ -40,10 +40,10 @@ package struct Contained: SuiteTrait, TestTrait, TestScoping {
 }
 
 extension Trait where Self == Contained {
-    /// Contains each test of the suite on its own.
+    /// Applies the trait to each test of the suite separately.
     package static var contained: Self { Contained(isRecursive: true) }
 
-    /// Contains the suite as a whole, for tests that share one cluster. It needs `.serialized`.
+    /// Applies the trait to the suite as a whole, for tests that share one cluster. Use it with `.serialized`.
     package static var containedAsWhole: Self { Contained(isRecursive: false) }
 }
 

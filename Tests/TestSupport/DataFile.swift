@@ -1,8 +1,8 @@
 package import Foundation
 
-/// A file of prose and cases: a line with a verb, `----`, what is expected, an empty line.
+/// A file of prose and test cases. Each case has a command line, `----`, the expected output, and an empty line.
 ///
-/// `REWRITE=1` writes what was found into the file, and fails the run.
+/// With `REWRITE=1`, the test writes the actual output into the file, and then fails.
 package struct DataFile {
     package var url: URL
 

@@ -22,7 +22,7 @@ struct CoreTests {
         })
 
     private func imports(of source: TidyTests.Source) -> [String] {
-        // Imports stand at the top, so a line of a simulated Python program does not count.
+        // Read only the top of the file, so that an `import` in a simulated Python program is not matched.
         source.lines.prefix(40).compactMap { line in
             let words = TidyTests.code(line).split(separator: " ")
             guard words.prefix(3).contains("import") else { return nil }

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `FileKeeper` can promise to keep a user's file only if no other code changes one.
+/// `FileKeeper` can guarantee that a user's files are kept only if no other code changes such files.
 @Suite("Who may remove or replace a real file", .contained)
 struct DestructionTests {
     private static let calls =

@@ -16,7 +16,7 @@ struct MigrationRuleTests {
         #"([Rr]elease|(?<!SQLite )\b[Ff]ormat)s?[- (]?\d\b(?!\.\d)"#,
         #"\b([Ee]arlier|[Oo]lder|[Pp]revious) (release|format)s?\b"#,
         "(earlier|older) versions? of Kubarium",
-        // A comparison with a number, or an argument.
+        // A release or a format that is compared with a number, or that is passed as a numeric argument.
         #"\b(\w*(?<!current)Release|release|format)(\([^()]*\))?\)? *([<>=!]=?|\?\?|:) *[1-9]"#,
         #"\d *([<>=!]=?|\.\.[.<]) *[\w.]*\b(release|format)\b"#,
         #"\bbegan-in\b"#,

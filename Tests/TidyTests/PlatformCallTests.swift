@@ -16,7 +16,7 @@ struct PlatformCallTests {
     func onlyPlatform() throws {
         let calls = try NSRegularExpression(pattern: Self.calls, options: .anchorsMatchLines)
         let found = try TidyTests.sources().filter { source in
-            // A file that imports no module of the system can only simulate such a call.
+            // In a file that imports no system module, a matching name belongs to a simulated call.
             let text = source.lines.joined(separator: "\n")
             guard text.range(of: "import (Foundation|Glibc)", options: .regularExpression) != nil
             else { return false }

@@ -197,7 +197,7 @@ struct CheckTests {
         #expect(!lines.contains("Be patient."))
     }
 
-    @Test("`check` says why the server has refused the last command, unless the step has clues")
+    @Test("`check` says why the server refused the last command, unless the step has clues")
     func refusal() throws {
         for clue in ["", "\nclue: forbidden"] {
             let open = try lab("goal: secret/pot is there\nname: Pot" + clue)
@@ -263,7 +263,7 @@ struct CheckTests {
             ])
     }
 
-    @Test("a value shown together with an `apart from` value counts only after `answer`")
+    @Test("if the output also shows an `apart from` value, the learner must use `answer`")
     func rivals() throws {
         let open = try lab(
             "goal: find green\nfrom: did request resource=configmaps\nline: apart from black\nname: Tea"

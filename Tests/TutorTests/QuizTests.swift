@@ -128,7 +128,7 @@ struct QuizTests {
     }
 
     @Test(
-        "a yes or no that does not fit the newest question goes to the only open question that it fits"
+        "if yes or no is not a valid answer to the newest question, it goes to the only open question that accepts it"
     )
     func lateAnswer() throws {
         let lab = try Self.lab(
@@ -239,7 +239,7 @@ struct QuizTests {
             return shown.withLock { exchange(&$0.new, with: "") }
         }
 
-        /// The English verdicts on the proof and the console text. A console text is not evidence of understanding.
+        /// The English verdicts on the proof and on the console text. Only a proof is evidence of understanding.
         var graded: [Verdict] {
             let workbench = LabWorkbench(
                 library: LabLibrary(root: Self.root, language: .english), texts: Texts(.english))

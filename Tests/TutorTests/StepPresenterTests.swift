@@ -178,7 +178,7 @@ struct StepPresenterTests {
         #expect(learner.said("").first == "Step 2 of 2: A second writer")
     }
 
-    @Test("a bare `no` counts as an answer; `progress` shows titles, and --missed only that miss")
+    @Test("a bare `no` is an answer; `progress` shows titles; --missed lists only missed questions")
     func bareAnswer() throws {
         let learner = try Learner(atTerminal: false)
         _ = learner.said(Self.tea, Self.milk, Self.tea)

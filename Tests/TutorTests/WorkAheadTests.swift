@@ -32,8 +32,7 @@ struct WorkAheadTests {
             ],
             [tea, "kubectl get configmap tea -o yaml > a", "grep price a"], "s3"
         ),
-        // A state counts although a later command ends it, and a guard applies only once its step
-        // is open.
+        // A step is done even if a later command ends the required state. A guard applies only once its step is open.
         (
             [
                 "goal: configmap/tea has {.data.price} = 12",
@@ -46,11 +45,10 @@ struct WorkAheadTests {
             ["goal: configmap/tea is there\nthen: did request resource=nodes", findsUID, findsUID],
             ["kubectl get nodes", tea], "s1"
         ),
-        // One command counts for one step, and the same command typed twice for two.
+        // One command finishes only one step, but typing the command twice finishes two steps.
         ([listsNodes, listsNodes, listsNodes], ["kubectl get nodes", "kubectl get nodes"], "s3"),
         ([listsNodes, listsNodes, listsNodes], ["kubectl get nodes", "true"], "s2"),
-        // The listing does not count for step 2, because it shows the cluster before step 1's
-        // change.
+        // The listing does not count for step 2, because it shows the cluster before step 1's change.
         (
             ["goal: configmap/tea is there", listsNodes, findsUID], ["kubectl get nodes", tea], "s2"
         ),

@@ -51,7 +51,7 @@ final class FileKeeperTests {
         #expect(entry.path == work.path + "/a" && entry.mode == 0o755 && entry.cause == "rm a")
     }
 
-    @Test("an overwritten file goes to the trash, unless it still has the caller's last write")
+    @Test("an overwritten file goes to the trash, unless it holds what the caller last wrote")
     func superseding() throws {
         var keeper = FileKeeper(cause: "", trash: trash())
         let own = Array("own".utf8)
@@ -82,7 +82,7 @@ final class FileKeeperTests {
         #expect(text("a") == long)
     }
 
-    @Test("the trash falls back to its second folder; without one, the file is not removed")
+    @Test("the trash falls back to a second folder; if no folder is writable, the file is kept")
     func unwritable() throws {
         var keeper = FileKeeper(cause: "", trash: Trash(folders: ["/dev/null/trash"]))
         #expect(throws: FileProblem.notKept(.notAFolder)) { try keeper.remove(put("a", "a")) }

@@ -168,6 +168,8 @@ link.on({
     /** @type {(kind: string, label: string, key: string) => HTMLElement} */
     const answer = (kind, label, key) => {
       const onclick = () => {
+        // A second answer would run as a command.
+        for (const button of $("#question").querySelectorAll("button")) button.disabled = true;
         // Ctrl-U takes back what the learner has begun to type.
         terminalPanes.press(`\x15${key}\r`);
         terminalPanes.focus();

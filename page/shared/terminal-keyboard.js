@@ -131,7 +131,7 @@ export class TerminalKeyboard {
     if (this.#terminal?.prompt === "") this.#display.write(`${dropped}^C\n`);
     else this.#dropped = dropped;
     this.#keys = [];
-    this.#awaited = undefined;
+    if (this.#awaited !== "acceptance") this.#awaited = undefined;
     this.#link.send("interrupt", { terminal: this.#name });
   }
 

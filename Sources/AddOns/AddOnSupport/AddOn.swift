@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// A third-party cluster component: a manifest, and the programs of its images.
+/// A third-party cluster component. It consists of a manifest and the programs that its images run.
 package struct AddOn: Sendable {
     /// Runs until the task is cancelled.
     ///
@@ -10,19 +10,19 @@ package struct AddOn: Sendable {
 
     /// The name used by the command `addons` and the flag `--addons`.
     package let name: String
-    /// Where the simulated Internet serves the manifest.
+    /// The URL at which the simulated Internet serves the manifest.
     package let url: String
     /// The programs, keyed by the program names that the rows of `ImageCatalog` use.
     package let programs: KeyValuePairs<String, Body>
-    /// The flags that the programs read, without dashes. Any other flag is reported as not
-    /// simulated. Nil if the programs report such flags themselves.
+    /// The flags that the programs read, without dashes. Any other flag is reported as not simulated. Nil if the
+    /// programs report unknown flags themselves.
     package let flags: [String]?
-    /// The add-on that defines this one's kinds. A cluster that starts with this add-on gets that one too.
+    /// The add-on that defines the kinds used by this add-on. Both are installed if a cluster starts with this add-on.
     package let needs: String?
     /// Generates the YAML manifest on demand.
     private var source: @Sendable () -> String
 
-    /// An add-on with these parts.
+    /// Creates an add-on.
     package init(
         _ name: String, url: String, programs: KeyValuePairs<String, Body> = [:],
         flags: [String]? = [], needs: String? = nil,
@@ -36,10 +36,10 @@ package struct AddOn: Sendable {
         self.needs = needs
     }
 
-    /// The YAML of its objects.
+    /// The YAML of the add-on's objects.
     package func manifest() -> String { source() }
 
-    /// The same add-on with another manifest.
+    /// Returns a copy of the add-on with another manifest.
     package func with(manifest: String) -> AddOn {
         var copy = self
         copy.source = { manifest }

@@ -17,7 +17,7 @@ package struct AddOnContainer: Sendable {
     /// Where the kubelet puts the service account's `token` and `ca.crt`.
     package static let accountDirectory = "/var/run/secrets/kubernetes.io/serviceaccount"
 
-    /// The container of `process`.
+    /// Creates the container in which `process` runs.
     package init(
         _ process: Process, client: KubeClient, announce: @escaping @Sendable (String) -> Void
     ) {
@@ -26,7 +26,7 @@ package struct AddOnContainer: Sendable {
         self.announce = announce
     }
 
-    /// Reports each command-line flag that is not in `read` as not simulated. The names have no dashes.
+    /// Reports each command-line flag as not simulated, unless `read` lists the flag's name (without dashes).
     package func announceFlags(besides read: [String]) {
         for word in process.arguments.dropFirst() where word.hasPrefix("-") {
             let flag = word.splitOnce("=")?.0 ?? word
@@ -39,7 +39,7 @@ package struct AddOnContainer: Sendable {
     /// An HTTP client for calling other servers.
     package var web: WebClient { WebClient(process: process) }
 
-    /// Writes a line with the time to the container's log.
+    /// Writes a timestamped line to the container's log.
     package func log(
         _ message: String,
         _ fields: KeyValuePairs<String, any CustomStringConvertible & Sendable> = [:]

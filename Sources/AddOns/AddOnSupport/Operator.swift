@@ -21,7 +21,7 @@ package struct Operator: Sendable {
         controllers = Confined(container.simulation, [])
     }
 
-    /// Returns an informer for a kind. Order: call this before `run`.
+    /// Returns an informer for a kind. Call this before `run`.
     package func watch<Kind>(_: Kind.Type, fieldSelector: String = "") -> Informer<Kind> {
         informers.make(fieldSelector: fieldSelector)
     }
@@ -36,7 +36,7 @@ package struct Operator: Sendable {
         return queue
     }
 
-    /// Calls `body` at the start and after each change in `sources`, for a result that depends on them all.
+    /// Calls `body` at the start, and again whenever any of `sources` changes.
     package func sync(
         on sources: [any ChangeSource], _ body: @escaping @Sendable () async throws -> Void
     ) {
@@ -122,7 +122,7 @@ extension KubeClient {
 }
 
 extension Informer<EndpointSlice> {
-    /// The slices of one Service.
+    /// Returns the EndpointSlices that belong to `service`.
     package func of(_ service: Service) -> [EndpointSlice] {
         list(namespace: service.metadata.namespace).filter {
             $0.metadata.labels["kubernetes.io/service-name"] == service.metadata.name

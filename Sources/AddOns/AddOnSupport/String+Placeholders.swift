@@ -1,7 +1,7 @@
 import Encoding
 
 extension String {
-    /// Replaces each `%KEY%` of an embedded file with the value for `KEY`, as in the rows of images.
+    /// Replaces each `%KEY%` of an embedded file with the value for `KEY`. The image catalog uses this syntax too.
     ///
     /// Any other `%` is kept, such as those of Helm's `printf "%s-%s"`. The values are not searched
     /// for placeholders, so they may come from a user.

@@ -15,7 +15,7 @@ struct CertificateController: Sendable {
     private var client: KubeClient { container.client }
     private var now: SimulatedInstant { container.simulation.now }
 
-    /// Source: cert-manager's first back-off after a failed request.
+    /// The delay before a failed request is retried. Source: cert-manager's first back-off.
     private static let pauseAfterFailure = Duration.hours(1)
     private static let nextKeyField = "nextPrivateKeySecretName"
     private static let ownLabel = "controller.cert-manager.io/fao"
@@ -45,7 +45,7 @@ struct CertificateController: Sendable {
         certificates.onChange { wake($0.object.metadata.namespace) }
     }
 
-    /// Reconciles a Certificate. Returns the time of the next check, which applies if nothing changes.
+    /// Reconciles a Certificate. Returns the time of the next check, which applies if nothing changes before then.
     private func sync(_ original: Certificate, among rivals: [Certificate]) async throws
         -> SimulatedInstant?
     {
@@ -69,8 +69,8 @@ struct CertificateController: Sendable {
 
     /// Writes the status.
     ///
-    /// If another replica has written first, this deletes the Secret with the new key, because no
-    /// status refers to it.
+    /// If another replica has updated the status first, deletes the Secret that holds this replica's new key, because
+    /// no status refers to that Secret.
     private func update(_ certificate: Certificate, from original: Certificate) async throws {
         do { _ = try await client.updateStatus(certificate) } catch {
             let known = original.value["status"][Self.nextKeyField].string
@@ -83,7 +83,7 @@ struct CertificateController: Sendable {
         }
     }
 
-    /// Sets the condition Ready, and Issuing if the Secret needs a new certificate.
+    /// Sets the Ready condition. Also sets the Issuing condition if the Secret needs a new certificate.
     private func review(_ certificate: inout Certificate, _ wish: CertificateSpec) async throws
         -> SimulatedInstant?
     {
@@ -124,7 +124,7 @@ struct CertificateController: Sendable {
         return nil
     }
 
-    /// Makes a key, then a request, and stores what the issuer has signed.
+    /// Generates a key, creates a signing request, and stores the certificate that the issuer has signed.
     private func issue(_ certificate: inout Certificate, _ wish: CertificateSpec) async throws {
         let keyName = certificate.value["status"][Self.nextKeyField].string ?? ""
         guard
@@ -251,7 +251,7 @@ struct CertificateController: Sendable {
         return secret
     }
 
-    /// The keys of the labels or annotations that this controller has set, according to `managedFields`.
+    /// The keys of the labels or annotations that `managedFields` attributes to this controller.
     private static func ownKeys(in field: String, of secret: Secret) -> [String] {
         let owned = (secret.value["metadata"]?.list("managedFields") ?? [])
             .compactMap { $0["fieldsV1"]["f:metadata"] }
@@ -273,7 +273,7 @@ struct CertificateController: Sendable {
         .string(Base64.encode(Array(text.utf8)))
     }
 
-    /// The object `name` in the namespace of `other`; nil if there is none.
+    /// The object `name` in the namespace of `other`; nil if the object does not exist.
     private func find<Kind: APIObject>(_: Kind.Type, _ name: String, beside other: some APIObject)
         async throws(Status) -> Kind?
     {
@@ -295,7 +295,7 @@ struct CertificateController: Sendable {
 }
 
 extension Certificate {
-    /// How many certificates have been issued for it.
+    /// How many times a certificate has been issued for this Certificate.
     fileprivate var revision: Int { min(value["status"]["revision"].int ?? 0, Int(Int32.max)) }
 
     /// A sort key by creation time. If two Certificates name the same Secret, the older one owns it.

@@ -15,8 +15,8 @@ struct CertificateSpec {
     ]
     private static let usualUsages = ["digital signature", "key encipherment"]
 
-    /// The duration in the `spec` of a Certificate or a request. Source: cert-manager's default of
-    /// 90 days and minimum of one hour.
+    /// The duration in the `spec` of a Certificate or a signing request. As in cert-manager, the default is 90 days and
+    /// the minimum is one hour.
     static func duration(in spec: Value) -> Duration {
         max(.hours(1), GoDuration.parse(spec.text("duration")) ?? .hours(90 * 24))
     }
@@ -74,12 +74,12 @@ struct CertificateSpec {
         ].filter { !$0.1 }.map { "spec." + $0.0 }
     }
 
-    /// The spec's names in the form that a certificate would have. The key is irrelevant.
+    /// The spec's names as they would appear in a certificate, obtained by building a request with a dummy key.
     private var wanted: CertificateRequest? {
         (try? request(with: Array(repeating: 1, count: 32))).flatMap(CertificateRequest.init(pem:))
     }
 
-    /// The certificate in `secret`.
+    /// Returns the certificate in `secret`.
     ///
     /// - Throws: The reason why a new certificate is needed. Expiry is not checked here.
     ///
@@ -125,7 +125,7 @@ struct CertificateSpec {
         return leaf
     }
 
-    /// When `leaf` is to be replaced: after two thirds of its life, unless the spec says otherwise.
+    /// When to renew `leaf`: after two thirds of its lifetime, unless the spec says otherwise.
     func renewalTime(of leaf: CertificateVerifier.Subject) -> SimulatedInstant {
         let life = leaf.notBefore.duration(to: leaf.notAfter)
         let asked =

@@ -6,13 +6,13 @@ import Encoding
 import PKI
 import Simulation
 
-/// Reports the readiness of each issuer, and approves and signs the requests for these issuers.
+/// Reports whether each issuer is ready. Also approves and signs the requests that name these issuers.
 struct Issuers: Sendable {
     /// The key that an issuer signs with.
     private enum Signer {
-        /// The key of the request itself.
+        /// The issuer signs with the request's own key.
         case selfSigned
-        /// `chain` follows the leaf certificate in `tls.crt`, and `root` is written to `ca.crt`.
+        /// In the Secret, `tls.crt` gets the leaf certificate followed by `chain`, and `ca.crt` gets `root`.
         case authority(CertificateAuthority, chain: [[UInt8]], root: [UInt8])
     }
 
@@ -207,7 +207,7 @@ struct Issuers: Sendable {
 }
 
 extension SigningRequest {
-    /// The annotation that names the Secret with the request's private key.
+    /// The annotation whose value is the name of the Secret that holds the request's private key.
     static let keyAnnotation = certManagerGroup + "/private-key-secret-name"
 
     var hasFailed: Bool { condition("Ready")["reason"] == "Failed" || holds("Denied") }

@@ -3,7 +3,7 @@ import Simulation
 
 let certManagerGroup = "cert-manager.io"
 
-/// A request for a Secret with a key and a certificate that is renewed automatically.
+/// Requests a Secret that holds a key and an automatically renewed certificate.
 struct Certificate: APIObject {
     static let resource = GroupVersionResource(
         group: certManagerGroup, version: "v1", resource: "certificates")
@@ -47,7 +47,7 @@ struct ClusterIssuer: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// The real cert-manager acts on annotations on Ingresses and on the three kinds below.
+/// An Ingress. The real cert-manager acts on the annotations of this kind and of the three kinds below.
 struct AnnotatedIngress: APIObject {
     static let resource = GroupVersionResource(
         group: "networking.k8s.io", version: "v1", resource: "ingresses")

@@ -7,7 +7,7 @@ import Simulation
 struct AnswerCache: Sendable {
     /// The settings in the plugin's directive.
     struct Rules: Sendable {
-        /// The maximum time for which an answer is cached. Unit: seconds.
+        /// The maximum time for which an answer is cached, in seconds.
         private var limit: UInt32 = 3600
         private var zones: [DNSName]
         private var noSuccesses = [DNSName]()
@@ -36,7 +36,7 @@ struct AnswerCache: Sendable {
             }
         }
 
-        /// How long to cache `reply`; nil if it must not be cached. Unit: seconds.
+        /// How many seconds to cache `reply`; nil if the reply must not be cached.
         fileprivate func life(of reply: DNSMessage, to name: DNSName) -> UInt32? {
             guard name.isWithin(zones), [.noError, .nameError].contains(reply.responseCode),
                 !name.isWithin(reply.answers.isEmpty ? noDenials : noSuccesses),
@@ -51,7 +51,7 @@ struct AnswerCache: Sendable {
         var type: Int
     }
     private var entries: [Key: (reply: DNSMessage, end: SimulatedInstant)] = [:]
-    /// Upstream: `defaultCap`.
+    /// The maximum number of cached answers. Upstream: `defaultCap`.
     private static let capacity = 10_000
 
     private static func key(_ question: DNSQuestion) -> Key {

@@ -12,7 +12,7 @@ import PodNetwork
 ///   10-244-1-5.default.pod.cluster.local        A 10.244.1.5
 ///   5.1.244.10.in-addr.arpa                     PTR
 /// ```
-/// Pure: made from a snapshot of the objects.
+/// A zone is computed from a snapshot of the objects, and has no side effects.
 ///
 /// Upstream: coredns plugin/kubernetes; the Kubernetes DNS specification 1.1.0.
 struct ClusterZone: Sendable {
@@ -22,7 +22,7 @@ struct ClusterZone: Sendable {
     let hasNamespace: @Sendable (String) -> Bool
     /// The zone's serial number, which CoreDNS takes from the clock.
     let serial: UInt32
-    /// Unit: seconds.
+    /// The time to live of the records, in seconds.
     var timeToLive: UInt32 = 30
     /// Whether pod names such as `10-244-1-5` are resolved without a check, as with `pods insecure`.
     var answersForPods = true
@@ -69,7 +69,7 @@ struct ClusterZone: Sendable {
         }
     }
 
-    /// The A records for the targets of SRV records, which save the client further queries.
+    /// The A records for the targets of SRV records. Sending them saves the client further queries.
     private func addresses(ofTargets records: [DNSRecord]) -> [DNSRecord] {
         var seen: Set<String> = []
         return records.flatMap { record -> [DNSRecord] in
@@ -156,7 +156,7 @@ struct ClusterZone: Sendable {
         return records
     }
 
-    /// `db-0.db`: an endpoint of a headless service by its hostname.
+    /// Resolves a name such as `db-0.db`, which selects an endpoint of a headless Service by its hostname.
     private func endpoint(_ host: String, of service: Service, as owner: DNSName) -> Found {
         guard service.spec.isHeadless else { return .nothing }
         let addresses = ready(service).filter { $0.hostname == host }.map(\.address)
@@ -164,7 +164,7 @@ struct ClusterZone: Sendable {
         return .records(Set(addresses).sorted().map { a(owner, $0) })
     }
 
-    /// `_http._tcp.web`: the SRV records of a named port.
+    /// Resolves a name such as `_http._tcp.web` to the SRV records of the named port.
     private func ports(
         _ port: String, _ transport: String, of service: Service, as owner: DNSName
     ) -> Found {
@@ -189,7 +189,7 @@ struct ClusterZone: Sendable {
 
     private struct Backend {
         var address: IPv4Address
-        /// The hostname, or the address with dashes.
+        /// The endpoint's hostname or, if it has none, its address with dashes instead of dots.
         var hostname: String
         var ports: [EndpointPort]
     }
@@ -230,7 +230,7 @@ struct ClusterZone: Sendable {
 
     // MARK: - Addresses back to names
 
-    /// The names for a reverse lookup: those of the Service or the endpoints that have the address.
+    /// Performs a reverse lookup. Returns the names of the Service or the endpoints that have `address`.
     func names(
         of address: IPv4Address, services: [Service]
     ) -> [DNSName] {

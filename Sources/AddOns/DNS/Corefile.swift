@@ -18,9 +18,9 @@ struct Corefile: Sendable {
 
     struct Directive: Sendable {
         var words: [String]
-        /// The words of each line between its braces.
+        /// The words of each line in the directive's braces.
         var lines: [[String]] = []
-        /// The number of its first line, counted from 1.
+        /// The line number at which the directive starts, counted from 1.
         var number: Int
 
         var name: String { words[0] }

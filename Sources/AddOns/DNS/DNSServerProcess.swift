@@ -6,15 +6,15 @@ import Simulation
 
 /// CoreDNS: watches services and endpoints, reads its Corefile, and answers queries.
 ///
-/// `NameServer` finds the answers. A changed Corefile is reloaded within half a minute; if it is
-/// invalid, the error is logged and the old one stays in use.
+/// `NameServer` finds the answers. A changed Corefile is reloaded within half a minute; if it is invalid, the error is
+/// logged and the old Corefile stays in use.
 ///
 /// Differs: CoreDNS has the plugins of kubeadm's Corefile but `prometheus`, and `hosts`, `rewrite` (names)
 /// and `log`. It accepts `bufsize`, `minimal` and `prometheus`, and refuses the rest by name.
 package final class DNSServerProcess: Sendable {
     package let name = "coredns"
 
-    /// The parts of its container that the server uses.
+    /// The container facilities that the server uses.
     package struct Container: Sendable {
         var network: NetworkNamespace
         var read: @Sendable (_ path: String) -> String?
@@ -47,7 +47,7 @@ package final class DNSServerProcess: Sendable {
     private let blocks: Confined<[ServerBlock]>
     private let forwarded: Confined<Int>
     private let cache: Confined<AnswerCache>
-    /// The name that the plugin `loop` has queried, and how often the server has received that query.
+    /// The probe name that the `loop` plugin has queried, and how many times the server has received that query.
     private let loopProbe: Confined<(name: DNSName, count: Int)?>
     private let shutDownRequests: Mailbox<Void>
 
@@ -68,8 +68,8 @@ package final class DNSServerProcess: Sendable {
         blocks = Confined(simulation, try ServerBlock.all(text, read: container.read))
     }
 
-    /// Runs until the task is cancelled, or until the server has shut down.
-    /// Returns the last line of the log if the server ends by itself.
+    /// Runs until the task is cancelled, or until the server has shut down. If the server ends by itself, returns the
+    /// last line of the log.
     @discardableResult
     package func run() async -> String? {
         for zone in blocks.value.flatMap(\.zones) { await container.write("\(zone):53") }
@@ -90,7 +90,7 @@ package final class DNSServerProcess: Sendable {
     /// Asks the server to end, as SIGTERM does.
     package func shutDown() { shutDownRequests.send(()) }
 
-    /// Waits for SIGTERM, and then for `lameduck`, which gives kube-proxy time to remove the pod from its rules.
+    /// Waits for SIGTERM and then for the `lameduck` period, so that kube-proxy can remove the pod from its rules.
     private func waitForShutDown() async throws(CancellationError) {
         _ = try await shutDownRequests.next()
         await container.write("[INFO] SIGTERM: Shutting down servers then terminating")
@@ -168,7 +168,7 @@ package final class DNSServerProcess: Sendable {
         }
     }
 
-    /// The plugins `health` and `ready`.
+    /// Serves the endpoint of the plugin `health` or `ready`.
     private func tell(
         on port: (ServerBlock) -> Int?, _ isHealthy: @escaping @Sendable () async -> Bool
     ) async {

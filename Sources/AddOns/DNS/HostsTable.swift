@@ -10,7 +10,7 @@ struct HostsTable: Sendable {
     private var entries: [(address: IPv4Address, names: [DNSName])] = []
     private var passesOn: [DNSName] = []
     private var answersInReverse = true
-    /// Unit: seconds.
+    /// The time to live of the records, in seconds.
     private var timeToLive: UInt32 = 3600
     private(set) var unsimulated: [String] = []
 
@@ -51,7 +51,7 @@ struct HostsTable: Sendable {
         return true
     }
 
-    /// The answer of this plugin; nil if the next one should be asked.
+    /// Answers the question; returns nil to pass the question to the next plugin.
     func answer(_ query: DNSMessage, _ question: DNSQuestion) -> DNSMessage? {
         let name = question.name.lowercased
         guard name.isWithin(zones) else { return nil }

@@ -12,7 +12,7 @@ struct NameServer: Sendable {
     let slices: LabelIndex<EndpointSlice>
     let namespaces: Informer<Namespace>
     let now: SimulatedInstant
-    /// How many questions wait for another server's answer.
+    /// The number of forwarded queries that are waiting for an answer.
     let forwarded: Confined<Int>
 
     /// The server block responsible for a name: the one with the longest matching zone.
@@ -26,7 +26,7 @@ struct NameServer: Sendable {
         return best?.block
     }
 
-    /// The answer, with the addresses of the name that a CNAME points to.
+    /// Answers a query. If the answer is a CNAME, also adds the addresses of the CNAME's target.
     func answer(_ query: DNSMessage, _ question: DNSQuestion) async -> DNSMessage {
         var reply = await found(query, question)
         guard question.type == .a, reply.answers.count == 1,
@@ -66,7 +66,7 @@ struct NameServer: Sendable {
 
     // MARK: - The plugin kubernetes
 
-    /// nil if the next plugin should be asked.
+    /// Answers with the plugin `kubernetes`; returns nil to pass the question to the next plugin.
     private func answer(
         _ query: DNSMessage, _ question: DNSQuestion, _ cluster: ServerBlock.ClusterNames
     ) -> DNSMessage? {
@@ -115,11 +115,11 @@ struct NameServer: Sendable {
 
     // MARK: - The plugin forward
 
-    /// The limit on concurrent forwarded queries, like `max_concurrent` in kubeadm's Corefile. It
-    /// also stops forwarding loops.
+    /// The limit on concurrent forwarded queries, like `max_concurrent` in kubeadm's Corefile. The limit also stops
+    /// forwarding loops.
     private static let forwardedMax = 1000
 
-    /// The reply of the first server that answers; a failure if none does.
+    /// Forwards a query. Returns the reply of the first server that answers, or a failure if no server answers.
     private func pass(
         _ query: DNSMessage, _ question: DNSQuestion, to servers: [PodNetwork.Endpoint]
     ) async -> DNSMessage {

@@ -12,7 +12,7 @@ struct QueryLog {
     var reply: DNSMessage
     var client: Endpoint
     var transport: String
-    /// Unit: bytes.
+    /// The sizes of the query and the reply, in bytes.
     var sizes: (query: Int, reply: Int)
     var duration: Duration
 
@@ -29,7 +29,7 @@ struct QueryLog {
         }
     }
 
-    /// The classes that a `log` directive names; all if it names none.
+    /// The classes that a `log` directive names. If the directive names no class, returns all classes.
     static func classes(of directive: Corefile.Directive) throws(CorefileError) -> [ResponseClass] {
         let names = directive.lines.filter { $0[0] == "class" }.flatMap { $0.dropFirst() }
         if let unknown = names.first(where: { $0 != "all" && ResponseClass(rawValue: $0) == nil }) {

@@ -20,7 +20,7 @@ struct ServerBlock: Sendable {
     var switches: Set<Switch> = []
     var healthPort: Int? = nil
     var readyPort: Int? = nil
-    /// How long the server goes on answering after SIGTERM: `lameduck` of the plugin `health`.
+    /// How long the server keeps answering after SIGTERM. This is the `lameduck` setting of the plugin `health`.
     var lameDuck: Duration?
     /// The plugins and properties that are accepted but not simulated.
     var unsimulated: [String] = []
@@ -32,7 +32,7 @@ struct ServerBlock: Sendable {
         var domains: [DNSName] = []
         var zones: [DNSName] = []
         var answersForPods = false
-        /// Unit: seconds.
+        /// The time to live of the records, in seconds.
         var timeToLive: UInt32 = 5
         var passesOn: [DNSName] = []
     }
@@ -53,7 +53,7 @@ struct ServerBlock: Sendable {
 
     /// The server blocks of a Corefile.
     ///
-    /// - Throws: For what CoreDNS would refuse, and for plugins that are not supported here.
+    /// - Throws: If CoreDNS would reject the Corefile, or if a plugin is not supported here.
     static func all(
         _ text: String, read: FileReader
     ) throws(CorefileError) -> [ServerBlock] {
@@ -127,7 +127,7 @@ struct ServerBlock: Sendable {
         }
     }
 
-    /// Records the properties of `directive` as not simulated, unless their name or whole line is in `known`.
+    /// Records each property of `directive` as not simulated, unless its name or its whole line is in `known`.
     private mutating func noteProperties(of directive: Corefile.Directive, besides known: [String])
     {
         unsimulated += directive.lines.filter {
@@ -135,7 +135,7 @@ struct ServerBlock: Sendable {
         }.map { "\(directive.name) \($0[0])" }
     }
 
-    /// The port of the argument `[HOST]:PORT`; nil without one.
+    /// The port in the directive's `[HOST]:PORT` argument; nil if there is no such argument.
     private static func port(of directive: Corefile.Directive) throws(CorefileError) -> Int? {
         guard let address = directive.arguments.first else { return nil }
         guard let port = address.splitOnce(":").flatMap({ UInt16($0.1) }) else {
@@ -224,7 +224,7 @@ struct ServerBlock: Sendable {
 }
 
 extension DNSName {
-    /// The zones that a line names; all names if it names none.
+    /// The zones in `words`. If `words` is empty, the result matches all names.
     static func zones(_ words: some Collection<String>) -> [DNSName] {
         words.isEmpty ? [DNSName(labels: [])] : words.map { DNSName($0).lowercased }
     }
@@ -235,7 +235,7 @@ extension DNSName {
 }
 
 extension Endpoint {
-    /// Reads `10.0.0.10` and `10.0.0.10:5353`.
+    /// Parses an address with an optional port, such as `10.0.0.10` or `10.0.0.10:5353`.
     fileprivate init?(nameServer text: String) {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
         guard let address = IPv4Address(String(parts[0])), parts.count < 3,

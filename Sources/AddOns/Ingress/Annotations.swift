@@ -11,9 +11,9 @@ struct Annotations: Sendable {
     var appRoot: String?
     var upstreamHost: String?
     var backendScheme = "http"
-    /// Unit: bytes; 0 for no limit.
+    /// The maximum size of a request body in bytes; 0 means no limit.
     var bodyLimit = 1 << 20
-    /// Unit: seconds.
+    /// How long to wait for a backend's response, in seconds.
     var readTimeout = 60
     /// The allowed client addresses. An empty list allows all clients.
     var allowed: [IPv4Block] = []
@@ -22,10 +22,10 @@ struct Annotations: Sendable {
     var affinity: CookieAffinity?
     var login: BasicLogin?
     var sharing: CrossOrigin?
-    /// The annotations that the controller does not read. Order: sorted.
+    /// The annotations that the controller does not read, sorted.
     private(set) var unsimulated: [String] = []
 
-    /// Substrings that identify annotations that restrict access.
+    /// An annotation restricts access if its name contains one of these substrings.
     private static let restrictions = [
         "/auth-", "/limit-rp", "/limit-connections", "/global-rate-limit", "/satisfy", "-snippet",
         "modsecurity", "/proxy-ssl-verify",
@@ -93,7 +93,7 @@ struct AnnotationReader {
         return value
     }
 
-    /// The value in lower case. If it is not one of `choices`, the annotation counts as unread.
+    /// Returns the annotation's value in lowercase. A value that is not in `choices` gives nil, and stays unread.
     mutating func choice(_ name: String, among choices: [String]) -> String? {
         guard let text = left[Self.prefix + name]?.lowercased(), choices.contains(text) else {
             return nil

@@ -2,7 +2,7 @@ import API
 
 /// Basic authentication against the `htpasswd` file in the key `auth` of a Secret.
 struct BasicLogin: Sendable {
-    /// `NAME` or `NAMESPACE/NAME`.
+    /// The Secret's name, as `NAME` or `NAMESPACE/NAME`.
     let secret: String
     let realm: String
 

@@ -5,12 +5,12 @@ import Encoding
 struct ControllerSettings: Sendable {
     /// The default values of annotations, by annotation name without the prefix.
     private(set) var defaults: [String: String] = [:]
-    /// The keys that the controller does not read. Order: sorted.
+    /// The keys that the controller does not read, sorted.
     private(set) var unsimulated: [String] = []
     /// The first key in `unsimulated` that restricts access. If there is one, all Ingresses reject requests.
     private(set) var unsupportedRestriction: String?
 
-    /// The keys that have an annotation of the same name.
+    /// The ConfigMap keys that set the default for an annotation of the same name.
     private static let defaultKeys = [
         "whitelist-source-range", "denylist-source-range", "proxy-body-size", "proxy-read-timeout",
         "ssl-redirect", "force-ssl-redirect",
@@ -37,12 +37,12 @@ struct ControllerSettings: Sendable {
         }
     }
 
-    /// The annotations of an Ingress, together with the defaults that they do not override.
+    /// Adds the ConfigMap's defaults to the annotations of an Ingress. The Ingress's own values take precedence.
     func completing(_ annotations: [String: String]) -> [String: String] {
         var all = annotations
         let prefix = AnnotationReader.prefix
         for (name, value) in defaults where all[prefix + name] == nil {
-            // Either of the annotation's two names overrides the default.
+            // `allowlist-source-range` is an alias of this annotation, so it also overrides the default.
             if name == "whitelist-source-range", all[prefix + "allowlist-source-range"] != nil {
                 continue
             }

@@ -5,7 +5,7 @@ extension AddOn {
     /// An Ingress controller behind a Service of type LoadBalancer.
     package static let ingressNginx = ingressNginx(provider: "cloud", Embedded.ingressNginx)
 
-    /// The Ingress controller behind a NodePort Service. Ingresses show the address of its node.
+    /// The Ingress controller behind a NodePort Service. Ingresses show the address of the controller's node.
     package static let ingressNginxOnBareMetal = ingressNginx(
         provider: "baremetal",
         Embedded.ingressNginx.parts(between: "\n").filter { line in

@@ -143,7 +143,7 @@ struct IngressController: Sendable {
         try await statuses.publish(publishedAddresses, in: served)
     }
 
-    /// The addresses of the Service that `--publish-service` names, or else that of the node.
+    /// The addresses of the Service that `--publish-service` names. Without the flag, this is the node's address.
     private var publishedAddresses: [String] {
         guard let name = container.process.flag("publish-service").last else {
             let node = container.process.network.host ?? container.process.network

@@ -16,7 +16,7 @@ struct IngressObject: APIObject {
     }
 }
 
-/// Names the controller of an Ingress.
+/// The API object that names the controller of an Ingress.
 struct IngressClass: APIObject {
     static let resource = GroupVersionResource(
         group: "networking.k8s.io", version: "v1", resource: "ingressclasses")

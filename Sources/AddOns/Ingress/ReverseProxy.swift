@@ -8,10 +8,10 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// The nginx of an Ingress or Gateway controller: sends requests directly to pods, round-robin.
+/// The nginx server in an Ingress or Gateway controller. It sends requests directly to pods, round-robin.
 final class ReverseProxy: Sendable {
     let table: Confined<RoutingTable>
-    /// `HOST:PORT` of each pod, or of the name of an ExternalName Service.
+    /// The `HOST:PORT` addresses of each backend's pods. For an ExternalName Service, the host is the external name.
     let endpoints: Confined<[Backend: [String]]>
     private let secret: @Sendable (NamespacedName) -> Secret?
     /// Whether each request gets a line in the log.
@@ -53,12 +53,12 @@ final class ReverseProxy: Sendable {
         var response: HTTPResponse
         var backend: Backend?
         var pod = "-"
-        /// False if the proxy has written the response.
+        /// Whether the response came from a pod. If false, the proxy generated the response.
         var isFromPod = false
     }
 
-    /// TLS options that present the certificate in the Secret that `name` returns for the host. Other hosts
-    /// get a self-signed certificate for `fallback`, or are rejected if `fallback` is nil.
+    /// Creates TLS options that present each host's certificate. `name` maps a host to its Secret. A host without a
+    /// certificate gets a self-signed one that is issued to `fallback`. If `fallback` is nil, such a host is rejected.
     func tls(
         otherwise fallback: (subject: String, name: String)?,
         _ name: @escaping @Sendable (_ host: String) -> NamespacedName?
@@ -77,7 +77,7 @@ final class ReverseProxy: Sendable {
         return tls
     }
 
-    /// Counts a request as open while `body` answers it, and writes its line to the log.
+    /// Counts a request as open while `body` answers it, and then logs the request.
     func logged(_ request: HTTPRequest, _ connection: Connection, _ body: () async -> Answer) async
         -> HTTPResponse
     {
@@ -145,7 +145,7 @@ final class ReverseProxy: Sendable {
         }
     }
 
-    /// Returns `location`, with a canary's backend if a canary for the same path selects the request.
+    /// Returns `location`. If a canary for that path selects the request, the result has the canary's backend instead.
     private func choose(
         beside location: Location, of server: RoutingTable.Server, _ request: HTTPRequest
     ) -> Location {
@@ -275,7 +275,7 @@ extension ReverseProxy.Answer {
 }
 
 extension Secret {
-    /// Without a key in `tls.key`, a server cannot use the certificate.
+    /// Whether `tls.key` contains a private key. Without one, a server cannot use the certificate.
     var hasPrivateKey: Bool {
         String(decoding: bytes("tls.key") ?? [], as: UTF8.self).hasPart("PRIVATE KEY")
     }

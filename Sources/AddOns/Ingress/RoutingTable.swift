@@ -3,7 +3,7 @@ import API
 /// The port of a Service that a rule routes to.
 struct Backend: Hashable, Sendable {
     let service: NamespacedName
-    /// A number or a name.
+    /// The port's number or name.
     let port: String
 
     init?(_ backend: Value?, in namespace: String) {
@@ -24,7 +24,7 @@ struct Backend: Hashable, Sendable {
 struct PathMatch: Sendable {
     enum Kind: Sendable {
         case exact
-        /// Whole path elements: `/a` matches `/a/b`, but not `/ab`.
+        /// Matches whole path elements: `/a` matches `/a/b`, but not `/ab`.
         case elements
         case start
         case pattern(LinearPattern)
@@ -71,7 +71,7 @@ struct Location: Sendable {
     }
 }
 
-/// The hosts and paths of all Ingresses of one controller. It is pure: objects in, routes out.
+/// The hosts and paths of all Ingresses of one controller. Building the table has no side effects.
 ///
 /// Upstream: ingress-nginx internal/ingress/controller/controller.go getBackendServers.
 struct RoutingTable: Sendable {
@@ -80,19 +80,19 @@ struct RoutingTable: Sendable {
         var fallback: Location?
         /// The paths of canary Ingresses. Each applies only if a regular Ingress has the same path.
         var canaries: [Location] = []
-        /// The Secret with its certificate; nil without TLS.
+        /// The Secret that holds the host's certificate; nil if the host has no TLS.
         var secret: NamespacedName?
 
-        /// Order: by precedence. On a tie, the location of the older Ingress comes first.
+        /// The locations in order of precedence. On a tie, the location of the older Ingress comes first.
         var locations: [Location] { paths + (fallback.map { [$0] } ?? []) }
     }
 
     /// The servers by host. The server `_` handles all other hosts.
     private(set) var servers = ["_": Server()]
-    /// Set it before the first `add`.
+    /// The controller's settings. Set them before the first call to `add`.
     var settings = ControllerSettings()
 
-    /// A path that only one Ingress may define. One canary may repeat the path of the main Ingress.
+    /// Identifies a path. Each path may be defined by at most one regular Ingress and one canary Ingress.
     private struct PathKey: Hashable, Sendable {
         let host: String
         let path: String
@@ -103,7 +103,7 @@ struct RoutingTable: Sendable {
 
     init() {}
 
-    /// Adds all rules of `ingress`, or none. Order: oldest first.
+    /// Adds either all rules of `ingress` or none. Add Ingresses oldest first.
     ///
     /// - Throws: The reason for which the admission webhook of ingress-nginx would deny the Ingress.
     mutating func add(_ ingress: IngressObject) throws(Status) {
@@ -164,7 +164,7 @@ struct RoutingTable: Sendable {
         (Self.names(of: host.lowercased()) + ["_"]).compactMap { servers[$0] }[0]
     }
 
-    /// The host itself, and the wildcard that covers it.
+    /// Returns `host` and the wildcard name that matches `host`.
     static func names(of host: String) -> [String] {
         [host, "*" + host.drop { $0 != "." }]
     }

@@ -16,7 +16,7 @@ struct ServiceDirectory: Sendable {
 
     var sources: [any ChangeSource] { [services, slices] }
 
-    /// `HOST:PORT` of each ready pod, or of the name of an ExternalName Service.
+    /// The `HOST:PORT` addresses of each backend's ready pods. An ExternalName Service has its external name instead.
     func pods(of backends: Set<Backend>) -> [Backend: [String]] {
         Dictionary(uniqueKeysWithValues: backends.map { ($0, pods(of: $0)) })
     }
@@ -27,7 +27,7 @@ struct ServiceDirectory: Sendable {
             .publishedAddresses ?? []
     }
 
-    /// Nil if the Service does not exist, or has no such port.
+    /// The Service port that `backend` names; nil if the Service or the port does not exist.
     func port(of backend: Backend) -> ServicePort? {
         services.get(backend.service)?.spec.ports.first {
             [$0.name, "\($0.port)"].contains(backend.port)
@@ -56,14 +56,14 @@ extension Service {
         status["loadBalancer"].list("ingress").compactMap { $0["ip"].string }
     }
 
-    /// What the status of an Ingress or a Gateway shows for a proxy behind this Service.
+    /// The addresses that an Ingress or a Gateway shows in its status if its proxy is behind this Service.
     var publishedAddresses: [String] {
         spec.type == "LoadBalancer" ? balancerAddresses : [spec.clusterIP]
     }
 }
 
 extension Array where Element: APIObject {
-    /// The objects sorted oldest first, which is their priority when they conflict.
+    /// The objects, oldest first. In a conflict, the older object wins.
     var oldestFirst: [Element] {
         sorted { $0.metadata.creationTimestamp ?? "" < $1.metadata.creationTimestamp ?? "" }
     }

@@ -39,7 +39,7 @@ struct Canary: Sendable {
 struct CookieAffinity: Sendable {
     private let name: String
     private let path: String?
-    /// Unit: seconds.
+    /// The cookie's lifetime in seconds.
     private let lifetime: Int?
 
     init?(_ reader: inout AnnotationReader) throws(Status) {
@@ -54,7 +54,7 @@ struct CookieAffinity: Sendable {
         pods.first { Self.token($0) == request.cookie(name) }
     }
 
-    /// The value of `Set-Cookie` for a client of `pod` at a location's path.
+    /// The `Set-Cookie` value that binds a client to `pod` for the path `location`.
     func cookie(for pod: String, at location: String) -> String {
         "\(name)=\(Self.token(pod)); " + (lifetime.map { "Max-Age=\($0); " } ?? "")
             + "Path=\(path ?? location); HttpOnly"
@@ -87,7 +87,7 @@ struct CrossOrigin: Sendable {
         guard try reader.bool("enable-cors") == true else { return nil }
     }
 
-    /// Returns no headers if the origin is not allowed.
+    /// The CORS headers for `request`; empty if the request's origin is not allowed.
     func headers(for request: HTTPRequest) -> [(String, String)] {
         let origin = origins.first { $0 == "*" || $0 == request.headers["Origin"] }
         return origin.map { [("Access-Control-Allow-Origin", $0)] + fields } ?? []

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Addresses that Services of type LoadBalancer may get.
+/// A pool of addresses that can be assigned to Services of type LoadBalancer.
 struct IPAddressPool: APIObject {
     static let resource = GroupVersionResource(
         group: "metallb.io", version: "v1beta1", resource: "ipaddresspools")
@@ -32,7 +32,7 @@ struct IPAddressPool: APIObject {
     }
 }
 
-/// Asks the speakers to answer ARP for the addresses of some pools, or of all.
+/// Asks the speakers to answer ARP requests for the addresses of the selected pools, or of all pools.
 struct L2Advertisement: APIObject {
     static let resource = GroupVersionResource(
         group: "metallb.io", version: "v1beta1", resource: "l2advertisements")
@@ -66,7 +66,7 @@ extension Service {
         spec.type == "LoadBalancer" && value["spec"]["loadBalancerClass"] == nil
     }
 
-    /// One of MetalLB's annotations, with its current prefix or its former one.
+    /// The value of a MetalLB annotation, which may have MetalLB's current or former prefix.
     func balancerAnnotation(_ name: String) -> String? {
         metadata.annotations["metallb.io/" + name]
             ?? metadata.annotations["metallb.universe.tf/" + name]

@@ -1,7 +1,7 @@
 package import AddOnSupport
 
 extension AddOn {
-    /// Addresses for Services of type LoadBalancer.
+    /// The add-on that assigns addresses to Services of type LoadBalancer.
     package static let metalLB = AddOn(
         "metallb",
         url:

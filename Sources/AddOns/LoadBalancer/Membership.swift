@@ -5,7 +5,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// The nodes whose speakers one speaker can reach. It does not depend on the state of the Nodes in the API.
+/// The nodes whose speakers are reachable from this speaker. Membership does not depend on the Node objects in the API.
 ///
 /// Differs: a speaker notices after exactly five seconds that another one is gone; MetalLB's speakers gossip.
 struct Membership: ChangeSource {

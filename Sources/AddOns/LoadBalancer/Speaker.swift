@@ -10,7 +10,7 @@ import Userland
 /// Runs on each node. For each address, one speaker answers ARP, so that its node gets the packets;
 /// kube-proxy's rules do the rest.
 ///
-/// Of the speakers that may serve a Service, the one whose node name sorts first announces the address.
+/// If several speakers may serve a Service, the speaker whose node name sorts first announces the address.
 struct Speaker: Sendable {
     private let process: Process
     private let host: NetworkNamespace

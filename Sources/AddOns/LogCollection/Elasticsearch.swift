@@ -32,7 +32,7 @@ struct Elasticsearch: Sendable {
             "TLS and authentication are not supported by Kubarium; set \(securityKey) to false")
     }
 
-    /// The setting from an option `-E`, the environment or `elasticsearch.yml`, in this order.
+    /// Looks up the security setting in the `-E` options, then the environment, then `elasticsearch.yml`.
     private static func securitySetting(of process: Process) -> String? {
         for word in process.arguments {
             guard let (key, value) = word.splitOnce("=") else { continue }
@@ -136,7 +136,7 @@ struct Elasticsearch: Sendable {
         return (200, ["acknowledged": true])
     }
 
-    /// The index with this name or, if the name has a `*`, all indexes that begin with the text before it.
+    /// The index `name`. If `name` ends in `*`, selects all indexes that begin with the text before the `*`.
     private func select(_ name: String) throws(SearchError) -> [SearchIndex] {
         if name.hasSuffix("*") {
             return indices.value.values.filter { $0.name.hasPrefix(name.dropLast()) }.sorted {

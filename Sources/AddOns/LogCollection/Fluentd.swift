@@ -14,7 +14,7 @@ struct Fluentd: Sendable {
     let container: AddOnContainer
 
     private static let directory = "/var/log/containers"
-    /// The file that records the time up to which lines were sent, so that a new pod does not resend them.
+    /// The file that stores the time through which logs have been sent, so that a new pod does not resend old lines.
     private static let positionFile = "/var/log/fluentd-containers.log.pos"
     private static let linesPerRequest = 500
     private var process: Process { container.process }
@@ -47,7 +47,7 @@ struct Fluentd: Sendable {
         }
     }
 
-    /// The file is called `POD_NAMESPACE_CONTAINER-ID.log`, and a line is `TIME STREAM F TEXT`.
+    /// Parses a log file. Its name is `POD_NAMESPACE_CONTAINER-ID.log`, and each line is `TIME STREAM F TEXT`.
     private func records(in file: String, from start: String, to end: String) -> [Value] {
         let names = file.parts(between: "_", omittingEmpty: true)
         guard names.count == 3, names[0] != process.machine.hostname,

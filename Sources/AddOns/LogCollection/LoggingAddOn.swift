@@ -1,7 +1,7 @@
 package import AddOnSupport
 
 extension AddOn {
-    /// Fluentd on each node, and the Elasticsearch that it writes to.
+    /// The add-on that runs Fluentd on each node, and an Elasticsearch server to which Fluentd sends the logs.
     package static let logging = AddOn(
         "logging",
         url:

@@ -52,7 +52,7 @@ struct SearchIndex: Sendable {
         self.name = name
     }
 
-    /// Order: as they were written.
+    /// The documents as search hits, in the order in which they were written.
     var hits: [Value] {
         documents.sorted { $0.value.sequence < $1.value.sequence }.map {
             ["_index": .string(name), "_id": .string($0), "_score": 1, "_source": $1.source]

@@ -6,7 +6,7 @@ import PKI
 import PodNetwork
 import Userland
 
-/// The Kubernetes Dashboard: asks for a token, and lists what that token may see.
+/// The Kubernetes Dashboard. It asks for a token, and lists the objects that the token's user may read.
 ///
 /// Differs: the dashboard is one page of tables and changes nothing.
 struct Dashboard {
@@ -70,7 +70,7 @@ struct Dashboard {
 }
 
 extension AddOn {
-    /// A web page of the cluster's workloads.
+    /// The add-on that shows the cluster's workloads on a web page.
     package static let dashboard = AddOn(
         "dashboard",
         url:

@@ -99,7 +99,7 @@ struct MetricsServer: Sendable {
         if scrapes.value.mapValues(\.figures) != before.mapValues(\.figures) {
             simulation.noteChange()
         }
-        // If the cluster changed between two scrapes, the result mixes old and new usage and may not repeat.
+        // After a cluster change between two scrapes, this result mixes old and new usage. The next result may differ.
         return before.values.contains { simulation.hasChanged(since: $0.time) }
             ? .undecided : .repeats
     }

@@ -11,7 +11,7 @@ import Userland
 struct Scraper: Sendable {
     let process: Process
     var tokenFile: String?
-    /// The authority that an HTTPS server is verified against; nil skips the verification.
+    /// The CA file for verifying an HTTPS server; nil skips the verification.
     var authorityFile: String?
 
     func samples(at url: String) async throws -> [Sample] {

@@ -35,13 +35,13 @@ indirect enum Expression: Sendable {
 
     case number(Double)
     case string(String)
-    /// Unit: milliseconds.
+    /// A series selector. `range` and `offset` are in milliseconds.
     case selector([Matcher], range: Int?, offset: Int)
     case call(Function, [Expression])
     case aggregate(Aggregation, Grouping, [Expression])
     case binary(BinaryOperation, Expression, Expression)
 
-    /// The parts that contain no other expression.
+    /// The subexpressions that contain no other expression.
     var leaves: [Expression] {
         switch self {
         case .number, .string, .selector: [self]

@@ -59,7 +59,7 @@ struct Function: Sendable {
         }
     }
 
-    /// A function of each sample's value and of an optional number, which defaults to 1.
+    /// Creates a function that maps each sample. `body` gets the value and an optional argument (default 1).
     private static func mapping(
         _ more: [Expression.Kind] = [], _ body: @escaping @Sendable (Double, Double) -> Double
     ) -> Function {
@@ -103,7 +103,7 @@ struct Function: Sendable {
             })
     }
 
-    /// Assumes that observations are spread evenly within a bucket.
+    /// Estimates a histogram's quantile, assuming that observations are spread evenly within each bucket.
     private static func quantile(_ share: Double, of buckets: [(bound: Double, count: Double)])
         -> Double
     {

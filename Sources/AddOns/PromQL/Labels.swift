@@ -10,13 +10,13 @@ package struct Labels: Hashable, Comparable, Sendable, CustomStringConvertible {
         package let value: String
     }
 
-    /// Order: by name.
+    /// The labels, sorted by name.
     package private(set) var pairs: [Pair] = []
 
     /// The label that holds a metric's name.
     package static let name = "__name__"
 
-    /// A set with these labels.
+    /// Creates a set of labels.
     package init(_ values: [String: String] = [:]) {
         for (name, value) in values { self[name] = value }
     }
@@ -64,7 +64,7 @@ package struct Labels: Hashable, Comparable, Sendable, CustomStringConvertible {
 package struct Sample: Sendable {
     /// The labels of the series.
     package var labels: Labels
-    /// May be infinite or NaN.
+    /// The value, which may be infinite or NaN.
     package var value: Double
 
     /// A sample of the series `labels`.

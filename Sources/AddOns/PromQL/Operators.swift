@@ -1,6 +1,6 @@
 import CStandard
 
-/// `sum`, `topk` and the like.
+/// An aggregation operator, such as `sum` or `topk`.
 enum Aggregation: String, Sendable {
     case sum, avg, min, max, count, group, topk, bottomk
 
@@ -35,7 +35,7 @@ enum Aggregation: String, Sendable {
 }
 
 extension [Sample] {
-    /// Sorted by value, with NaN last.
+    /// The samples sorted by value, with NaN last.
     func ranked(descending: Bool) -> [Sample] {
         filter { !$0.value.isNaN }.sorted { descending ? $0.value > $1.value : $0.value < $1.value }
             + filter(\.value.isNaN)
@@ -50,7 +50,7 @@ struct BinaryOperation: Sendable {
 
     static let comparisons = ["==", "!=", "<=", ">=", "<", ">"]
     private var isSet: Bool { symbol.allSatisfy(\.isLetter) }
-    /// A comparison without `bool` keeps or drops samples.
+    /// Whether the operation keeps or drops samples, as a comparison without `bool` does.
     private var isFilter: Bool { Self.comparisons.contains(symbol) && !returnsBool }
 
     func problem(with kinds: [Expression.Kind]) -> String? {

@@ -4,13 +4,13 @@ import Simulation
 
 /// Prometheus' notations for numbers, durations and scraped pages.
 package enum PromText {
-    /// The shortest decimal that reads back as `value`.
+    /// The shortest decimal text that parses back to `value`.
     package static func number(_ value: Double) -> String {
         value.isNaN
             ? "NaN" : value.isInfinite ? (value > 0 ? "+Inf" : "-Inf") : GoNumber.json(value)
     }
 
-    /// Reads `1h30m` as milliseconds.
+    /// Parses a duration such as `1h30m` into milliseconds.
     package static func duration(_ text: String) -> Int? {
         let units: [Substring: Int] = [
             "ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000, "w": 604_800_000,
@@ -30,7 +30,7 @@ package enum PromText {
         return total <= durationMax ? total : nil
     }
 
-    /// A hundred years.
+    /// The longest accepted duration: 100 years, in milliseconds.
     private static let durationMax = 3_153_600_000_000
 
     /// Reads a page in the text exposition format; timestamps are ignored.
@@ -47,8 +47,8 @@ package enum PromText {
         return samples
     }
 
-    /// A fast path for a line whose only text after the last space is the value. The name and
-    /// labels before it are the same in every scrape, so they are parsed once and cached.
+    /// A fast path for lines that end with a space followed by the value. The metric name and the labels do not change
+    /// between scrapes, so they are parsed once and cached.
     private static func known(_ line: String) -> Sample? {
         guard line.utf8.count <= rememberedBytes,
             let blank = line.utf8.lastIndex(of: UInt8(ascii: " ")),
@@ -66,7 +66,7 @@ package enum PromText {
         return scanner.isAtEnd && !text.utf8.contains(UInt8(ascii: "#")) ? labels : nil
     }
 
-    /// Nil for a blank line.
+    /// Parses one line; returns nil for a blank line.
     private static func read(_ line: String) throws(QueryError) -> Sample? {
         var scanner = Scanner(ArraySlice(line.utf8))
         if scanner.isAtEnd { return nil }
@@ -91,6 +91,6 @@ extension Scanner {
 package struct QueryError: Error, CustomStringConvertible {
     package let description: String
 
-    /// An error with this text.
+    /// Creates an error with the message `description`.
     package init(_ description: String) { self.description = description }
 }

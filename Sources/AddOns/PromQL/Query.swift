@@ -1,12 +1,12 @@
 package import API
 
-/// A PromQL query. Unit: times are milliseconds since 1970.
+/// A PromQL query. Times are in milliseconds since 1970.
 ///
 /// Differs: PromQL refuses subqueries, `@`, `group_left`, `group_right` and the rarer functions by name.
 package struct Query: Sendable {
     private let expression: Expression
 
-    /// The maximum age of a series' last value before a query ignores the series.
+    /// A query ignores a series whose last value is older than this many milliseconds.
     package static let lookback = 300_000
 
     /// Parses `text`.
@@ -17,12 +17,12 @@ package struct Query: Sendable {
         [.matrix, .string].contains(expression.kind) ? expression.kind.rawValue : nil
     }
 
-    /// The answer at one time.
+    /// Evaluates the query at `time`.
     package func evaluate(in store: SeriesStore, at time: Int) throws(QueryError) -> QueryResult {
         try Self.evaluate(expression, store, time)
     }
 
-    /// The answers at each `step` of `span`, as a matrix.
+    /// Evaluates the query at each `step` of `span`, and returns a matrix.
     package func evaluate(in store: SeriesStore, over span: ClosedRange<Int>, step: Int)
         throws(QueryError) -> QueryResult
     {
@@ -58,8 +58,8 @@ package struct Query: Sendable {
         }
     }
 
-    /// Whether the query reads only series that were constant during `span`, and uses neither older
-    /// points nor the current time.
+    /// Whether the query reads only series that were constant during `span`. False if the query uses older points or
+    /// the current time.
     package func isConstant(in store: SeriesStore, over span: ClosedRange<Int>) -> Bool {
         expression.leaves.allSatisfy { leaf in
             switch leaf {

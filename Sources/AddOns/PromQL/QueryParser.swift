@@ -7,7 +7,7 @@ struct QueryParser {
     private static let levels = [
         ["or"], ["and", "unless"], BinaryOperation.comparisons, ["+", "-"], ["*", "/", "%"], ["^"],
     ]
-    /// This also limits how deep an expression nests.
+    /// The maximum number of operands in a query. This also limits the nesting depth.
     private static let operandsMax = 100
 
     static func parse(_ text: String) throws(QueryError) -> Expression {

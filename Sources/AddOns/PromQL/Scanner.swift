@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Reads the words of queries and of scraped lines. Each read also skips the blanks after it.
+/// Reads the tokens of queries and of scraped lines. Reading a token also skips the whitespace after it.
 struct Scanner {
     private var rest: ArraySlice<UInt8>
 
@@ -87,7 +87,7 @@ struct Scanner {
         throw failure("unterminated quoted string")
     }
 
-    /// `{job="web", code=~"5.."}`; none if no brace follows.
+    /// Parses matchers such as `{job="web", code=~"5.."}`. The result is empty if no brace follows.
     mutating func matchers() throws(QueryError) -> [Matcher] {
         guard take("{") else { return [] }
         var matchers: [Matcher] = []

@@ -2,7 +2,7 @@ import Encoding
 
 /// Prometheus' database: for each set of labels, a list of values in chronological order.
 ///
-/// Unit: all times are milliseconds since 1970.
+/// All times are in milliseconds since 1970.
 package struct SeriesStore: Sendable {
     struct Point: Sendable {
         let time: Int
@@ -10,12 +10,12 @@ package struct SeriesStore: Sendable {
         let value: Double?
     }
 
-    /// How long points are kept. Unit: milliseconds.
+    /// How long points are kept, in milliseconds.
     package static let retention = 6 * 3_600_000
 
-    /// By the metric's name.
+    /// The points of each series, grouped by metric name.
     private var series: [String: [Labels: [Point]]] = [:]
-    /// The series that each source wrote last.
+    /// For each source, the series in its latest write.
     private var current: [String: Set<Labels>] = [:]
 
     /// An empty store.
@@ -24,7 +24,7 @@ package struct SeriesStore: Sendable {
     /// The labels of all series, sorted.
     package var allLabels: [Labels] { series.values.flatMap(\.keys).sorted() }
 
-    /// Stores the current samples of a target or a rule. Series that it no longer reports become stale.
+    /// Stores the current samples of a target or a rule. Series that the source no longer reports become stale.
     package mutating func write(_ samples: [Sample], from source: String, at time: Int) {
         let reported = Set(samples.map(\.labels))
         for labels in current[source, default: []].subtracting(reported) {
@@ -41,7 +41,7 @@ package struct SeriesStore: Sendable {
         for source in current.keys { write([], from: source, at: time) }
     }
 
-    /// Deletes older points.
+    /// Deletes the points before `time`.
     package mutating func forget(before time: Int) {
         series = series.mapValues {
             $0.mapValues { Array($0.drop { $0.time < time }) }.filter { !$1.isEmpty }
@@ -58,7 +58,7 @@ package struct SeriesStore: Sendable {
         series[name, default: [:]][labels, default: []].append(point)
     }
 
-    /// The points in `span` of each series that matches, sorted by labels.
+    /// For each matching series, the points within `span`. The series are sorted by their labels.
     func select(_ matchers: [Matcher], in span: ClosedRange<Int>) -> [(
         labels: Labels, points: ArraySlice<Point>
     )] {

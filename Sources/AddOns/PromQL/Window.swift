@@ -1,7 +1,7 @@
 /// The values of one series in a span of time.
 package struct Window: Sendable {
     let labels: Labels
-    /// Unit: milliseconds.
+    /// The time span, in milliseconds.
     let span: ClosedRange<Int>
     var points: [(time: Int, value: Double)]
 
@@ -19,8 +19,8 @@ package struct Window: Sendable {
 
     /// The change from the first point to the last, extrapolated to the ends of the span.
     ///
-    /// A counter that falls has restarted at zero. A series that starts or ends far inside the span
-    /// is extended by only half an interval, and a counter is never extrapolated below zero.
+    /// A decrease in a counter is treated as a restart at zero. A series that starts or ends far inside the span is
+    /// extended by only half an interval, and a counter is never extrapolated below zero.
     func change(isCounter: Bool) -> Double? {
         guard points.count > 1, let first = points.first, let last = points.last else { return nil }
         let lost = steps.filter { isCounter && $1 < $0 }.reduce(0) { $0 + $1.0 }

@@ -9,7 +9,7 @@ package enum Charts {
         FileBundle(chart(name, image: "nginx", port: 80))
     }
 
-    /// One value under `auth`, with its names in Bitnami's chart and in the chart's Secret.
+    /// One value under `auth`. It has one name in Bitnami's chart and another in the chart's Secret.
     private struct Login {
         let value: String
         let secretKey: String
@@ -18,7 +18,7 @@ package enum Charts {
         var standard = "change-me"
     }
 
-    /// By chart.
+    /// The login values of each chart, by chart name.
     private static let logins: [String: [Login]] = [
         "redis": [
             Login(value: "password", secretKey: "redis-password", variable: "REDIS_PASSWORD")
@@ -94,7 +94,7 @@ package enum Charts {
         return files
     }
 
-    /// Puts the values below `auth` into the Secret, and from there into the container's variables.
+    /// Adds templates that copy the values under `auth` into the Secret and then into the container's variables.
     private static func addTemplates(for logins: [Login], to files: inout [String: String]) {
         let data = logins.map {
             "  \($0.secretKey): {{ toString .Values.auth.\($0.value) | b64enc | quote }}"

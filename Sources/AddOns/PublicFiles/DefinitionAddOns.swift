@@ -2,7 +2,7 @@ import API
 package import AddOnSupport
 
 extension AddOn {
-    /// The VerticalPodAutoscaler, which exercises install only to create its objects.
+    /// The VerticalPodAutoscaler. Exercises install it only so that objects of its kind can be created.
     ///
     /// Differs: the VerticalPodAutoscaler has only its kind, without a schema; no controller acts on its objects.
     package static let verticalAutoscaler = AddOn(
@@ -11,7 +11,7 @@ extension AddOn {
             "https://raw.githubusercontent.com/kubernetes/autoscaler/master/vertical-pod-autoscaler/deploy/vpa-v1-crd-gen.yaml",
         manifest: kinds(of: "autoscaling.k8s.io", ["VerticalPodAutoscaler vpa"]))
 
-    /// Flannel's program needs access to the node, so it is implemented outside this module.
+    /// The Flannel add-on. Its program needs access to the node, and is therefore implemented outside this module.
     package static let flannel = AddOn(
         "flannel",
         url: "https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml",

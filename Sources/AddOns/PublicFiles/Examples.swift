@@ -3,7 +3,7 @@ import Encoding
 
 /// Manifests with the names, labels and ports that well-known tutorials rely on.
 enum Examples {
-    /// By `OWNER/NAME` on GitHub.
+    /// The repositories, keyed by their `OWNER/NAME` on GitHub.
     static let repositories: [String: FileBundle] = [
         "kubernetes/website": bundle(website, in: "content/en/examples"),
         "kubernetes/examples": bundle(guestbook, in: "guestbook"),
@@ -84,7 +84,7 @@ enum Examples {
         ]
     ).sorted(by: <).map(\.value).joined()
 
-    /// The manifests of a Deployment and, if it has a port, of its Service.
+    /// The manifests of a Deployment, plus a Service if the Deployment has a port.
     private struct Part {
         let name: String
         let deployment: String

@@ -40,7 +40,7 @@ package struct PublicSite: Sendable {
         self.gaps = gaps
     }
 
-    /// Nil if there is no such file.
+    /// Serves the file `path` of `host`; returns nil if there is no such file.
     package func answer(_ path: String, at host: String) -> HTTPResponse? {
         let parts = Self.parts(host + path)
         let name = Self.otherAddresses[parts.joined(separator: "/")]
@@ -90,8 +90,7 @@ package struct PublicSite: Sendable {
         return body.map { HTTPResponse(status: 200, body: $0) }
     }
 
-    /// Whether `answer` returns a substitute for this address, although the real file would also
-    /// work in Kubarium.
+    /// Whether `answer` substitutes its own file for a real file that would also work in Kubarium.
     package static func isStandIn(_ path: String, at host: String) -> Bool {
         let repository = path.split(separator: "/").prefix(2).joined(separator: "/")
         return ["k8s.io", "kubernetes.io", "example.com", "info.cern.ch", "charts.bitnami.com"]
@@ -105,7 +104,7 @@ package struct PublicSite: Sendable {
         String(text).firstMatch(of: /\d+\.\d+\.\d+/)?.0.split(separator: ".")
     }
 
-    /// A manifest's version is that of its definitions or of its first image.
+    /// Notes a gap if `manifest` is not the requested version. The version is read from its CRDs or its first image.
     private func noteVersion(of manifest: String, for address: String) {
         guard let asked = Self.version(in: address),
             let line = manifest.parts(between: "\n").first(where: {

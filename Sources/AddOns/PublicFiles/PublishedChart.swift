@@ -8,8 +8,8 @@ import Encoding
 /// Differs: the charts of the simulated Internet are small ones of our own under the real names and version numbers.
 /// A version that the index does not list is served, too. An OCI registry answers like a classic repository.
 package struct PublishedChart: Sendable {
-    /// The annotation of a chart whose `values.yaml` lists all supported values. Its value lists
-    /// the paths of the maps that accept any key.
+    /// A chart with this annotation lists all supported values in its `values.yaml`. The annotation's value holds the
+    /// paths of the maps that accept any key.
     package static let annotation = "kubarium.dev/open-values"
 
     private static let all =
@@ -19,7 +19,7 @@ package struct PublishedChart: Sendable {
 
     private var name: String { fields.text("name") }
 
-    /// Order: the newest first.
+    /// The published versions, newest first.
     private var versions: [(chart: String, app: String)] {
         fields.list("versions").compactMap(\.array).map {
             (GoText.plain($0[0]), GoText.plain($0[1]))
@@ -72,7 +72,7 @@ package struct PublishedChart: Sendable {
         return metadata
     }
 
-    /// Nil unless the chart has had that major version.
+    /// The chart's files for `version`; nil if the chart never had that major version.
     private func files(of version: String, gatewayAPI: () -> String) -> [String: String]? {
         func numbers(_ version: String) -> [Int] {
             version.parts(between: ".").compactMap { Int($0) }

@@ -95,7 +95,8 @@ struct HostPathDriver: Sendable {
         return [:]
     }
 
-    /// A repeated call has no effect, as the CSI specification requires.
+    /// Creates `path` as an empty directory, or as a copy of `source`. A repeated call has no effect, as the CSI
+    /// specification requires.
     private func create(_ path: String, from source: String?) throws {
         if files.exists(path) { return }
         if let source {

@@ -4,7 +4,7 @@ package import AddOnSupport
 import Client
 import Simulation
 
-/// Gives each claim a directory on the node that the scheduler has chosen for its pod.
+/// Gives each claim a directory on the node that the scheduler has chosen for the claim's pod.
 ///
 /// Upstream: rancher/local-path-provisioner.
 struct LocalPathProvisioner {

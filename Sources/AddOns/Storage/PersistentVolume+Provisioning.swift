@@ -32,6 +32,6 @@ extension PersistentVolume {
 
     var hasFinalizer: Bool { metadata.finalizers.contains(Self.finalizer) }
 
-    /// The object is the only record of the storage, so it must stay until the storage is deleted.
+    /// Whether the PersistentVolume must stay until its storage is deleted, because nothing else records that storage.
     var needsFinalizer: Bool { reclaimPolicy == "Delete" && Safeguard.finalizer.isInPlace }
 }

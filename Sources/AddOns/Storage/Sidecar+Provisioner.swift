@@ -6,7 +6,7 @@ import Userland
 /// Upstream: kubernetes-csi/external-provisioner.
 extension Sidecar {
 
-    /// Creates a volume for each claim that the binder hands to the driver, and deletes released ones.
+    /// Creates a volume for each claim that the binder hands to the driver, and deletes released volumes.
     func runProvisioner() async throws {
         let volumes = loops.watch(PersistentVolume.self)
         let classes = loops.watch(StorageClass.self)
@@ -42,7 +42,7 @@ extension Sidecar {
         guard volume.isProvisioned(by: driver), let id = handle(of: volume) else { return }
         let isBeingDeleted = volume.metadata.isBeingDeleted
         guard volume.awaitsDeletion(by: driver) else {
-            // The reclaim policy can change. A finalizer cannot be added to an object that is being deleted.
+            // The reclaim policy can change at any time, but an object that is being deleted cannot get a finalizer.
             if volume.needsFinalizer, isBeingDeleted { return }
             return try await setFinalizer(volume.needsFinalizer, on: volume)
         }
@@ -54,7 +54,7 @@ extension Sidecar {
         try await setFinalizer(false, on: volume)
     }
 
-    /// Sends a patch, because the deletion has made the cached copy's resourceVersion outdated.
+    /// Adds or removes the finalizer. Uses a patch, because the cached resourceVersion is stale after the deletion.
     private func setFinalizer(_ isSet: Bool, on volume: PersistentVolume) async throws(Status) {
         guard volume.hasFinalizer != isSet else { return }
         var patch: Value = [:]

@@ -6,7 +6,7 @@ import Machine
 import PKI
 import Userland
 
-/// A container beside a CSI driver: it watches objects and turns them into calls of the driver.
+/// A container that runs next to a CSI driver, watches objects, and calls the driver for them.
 ///
 /// Upstream: kubernetes-csi external-attacher, external-resizer, node-driver-registrar.
 struct Sidecar: Sendable {
@@ -31,7 +31,7 @@ struct Sidecar: Sendable {
         driver = try await csi.call("Identity/GetPluginInfo")["name"].string ?? ""
     }
 
-    /// The driver's id of a PersistentVolume; nil if it belongs to another driver.
+    /// The volume's CSI handle; nil if the volume does not belong to this driver.
     func handle(of volume: PersistentVolume?) -> Value? {
         volume?.csi.flatMap { $0.driver == driver ? .string($0.handle) : nil }
     }
@@ -44,7 +44,7 @@ struct Sidecar: Sendable {
         try container.process.files.remove("/registration/" + driver)
     }
 
-    /// Attaches and detaches volumes as VolumeAttachments request.
+    /// Attaches and detaches volumes according to the VolumeAttachment objects.
     func runAttacher() async throws {
         let volumes = loops.watch(PersistentVolume.self)
         let finalizer = "external-attacher/" + driver.replacing(".", with: "-")
@@ -70,7 +70,7 @@ struct Sidecar: Sendable {
         try await loops.run()
     }
 
-    /// Expands the volume of a claim that requests more than it has.
+    /// Expands a claim's volume when the claim requests more storage than the volume has.
     func runResizer() async throws {
         let volumes = loops.watch(PersistentVolume.self)
         loops.reconcile(loops.watch(PersistentVolumeClaim.self)) { claim in

@@ -32,7 +32,7 @@ struct VolumeSnapshotContent: APIObject {
     var isRetained: Bool { value["spec"]["deletionPolicy"] == "Retain" }
 }
 
-/// Names the driver that takes a snapshot.
+/// The API object that names the driver that takes a snapshot.
 struct VolumeSnapshotClass: APIObject {
     static let resource = GroupVersionResource(
         group: "snapshot.storage.k8s.io", version: "v1", resource: "volumesnapshotclasses")

@@ -154,7 +154,7 @@ package final class APIServerProcess: APITransport {
         while !isReady.value { try await readiness.wait() }
     }
 
-    /// Whether the caches are following etcd. They stop when the server's etcd member has no leader.
+    /// Whether the caches receive updates from etcd. Updates stop when the server's etcd member has no leader.
     package var followsStore: Bool { registry.feed.isRunning }
 
     /// Makes all watching clients list again. Call it when etcd's data has been replaced.
@@ -259,7 +259,7 @@ package final class APIServerProcess: APITransport {
         context.user = try await authenticator.authenticate(request)
         context.recordUser("authentication")
         if let problem = Impersonation.problem(request.headers) {
-            // Upstream's filters report internal errors as plain text.
+            // Upstream's HTTP filters return internal errors as plain text.
             let target = GoText.quoted(request.path)
             return writer.text("Internal Server Error: \(target): \(problem)\n", status: 500)
         }
@@ -307,7 +307,7 @@ package final class APIServerProcess: APITransport {
         if let response = try await aggregator.respond(context) { return response }
         guard info.isResourceRequest else { return try await paths.handle(context) }
         let resource = registry.resource(info.groupVersionResource)
-        // The checks below are for unknown and custom resources.
+        // A built-in resource is handled at once. The checks that follow apply only to unknown and custom resources.
         if let resource, resource.custom == nil { return try await resources.handle(context) }
         if resource == nil {
             // A CustomResourceDefinition that was just established may not have reached the caches yet.

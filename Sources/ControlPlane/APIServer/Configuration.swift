@@ -2,9 +2,9 @@ package import API
 package import PKI
 
 extension APIServerProcess {
-    /// The settings from the server's flags and from the files that the flags name.
+    /// The settings from the server's flags and from the files that those flags refer to.
     package struct Configuration: Sendable {
-        /// DER of the CAs that client certificates are checked against.
+        /// The DER certificates of the CAs that verify client certificates.
         package var clientAuthorities: [[UInt8]]
         /// The DER certificates of additional client CAs, which are not published in any cluster object.
         package var hiddenAuthorities: [[UInt8]] = []
@@ -16,7 +16,7 @@ extension APIServerProcess {
         package var tokenPublicKeys: [[UInt8]]
         /// The `iss` of tokens.
         package var issuer = "https://kubernetes.default.svc.cluster.local"
-        /// Whether the token that admission mounts into pods is valid for a year instead of an hour.
+        /// Whether automatically mounted service account tokens are valid for a year instead of an hour.
         package var extendsTokenExpiration = true
         package var serviceCIDR = "10.96.0.0/12"
         package var nodePorts = 30_000...32_767
@@ -31,15 +31,15 @@ extension APIServerProcess {
         package var acceptsBootstrapTokens = true
         /// Whether a request without credentials goes on to authorization.
         package var acceptsAnonymous = true
-        /// DER of the CAs of front proxies, whose user headers are trusted.
+        /// The DER certificates of the front proxies' CAs. The server trusts the user headers of these proxies.
         package var frontProxyAuthorities: [[UInt8]] = []
-        /// Order: the order in which the authorizers are asked.
+        /// The authorizers, in the order in which they are asked.
         package var authorizationModes: [AuthorizationMode] = [.node, .rbac]
-        /// Admission plugins to enable in addition to the default ones, by upstream's names.
+        /// The upstream names of the admission plugins to enable in addition to the default plugins.
         package var enableAdmissionPlugins: [String] = []
         /// Default admission plugins to disable.
         package var disableAdmissionPlugins: [String] = []
-        /// How long pods tolerate a not-ready or unreachable node by default. Unit: seconds.
+        /// How many seconds pods tolerate a not-ready or unreachable node by default.
         package var tolerationSeconds = (notReady: 300, unreachable: 300)
         /// The built-in resources that are served.
         package var catalog = ResourceCatalog.shared
@@ -50,7 +50,7 @@ extension APIServerProcess {
         package var eventTimeToLive: Duration?
         /// Which resources are encrypted in etcd.
         package var encryption = StorageEncryption()
-        /// Nil for no audit log.
+        /// The audit log; nil if auditing is off.
         package var audit: AuditLog?
         /// Called with the error when a client certificate is rejected.
         package var onBadCertificate: @Sendable (CertificateVerifier.Failure) async -> Void = { _ in

@@ -32,12 +32,12 @@ package final class ControllerManagerProcess: Sendable {
 
     /// `rootAuthority` is the PEM text of the CA that signed the API server's certificate.
     ///
-    /// `signer` has the key of the CA that certificate requests are signed with; nil for none.
-    /// Without `tokenSigner` Secrets get no tokens.
+    /// `signer` signs certificate requests with the CA's key, and may be nil. If `tokenSigner` is nil, Secrets get no
+    /// tokens.
     ///
     /// `clientFor` takes the name of a service account in `kube-system`, such as
     /// `replicaset-controller`, and returns a client for it, as with
-    /// `--use-service-account-credentials`. Without it, all controllers use `client`.
+    /// `--use-service-account-credentials`. If `clientFor` is nil, all controllers use `client`.
     package init(
         client: KubeClient, rootAuthority: String, signer: (any RequestSigner)? = nil,
         tokenSigner: TokenSigner? = nil, options: ControllerOptions = ControllerOptions(),
@@ -95,7 +95,7 @@ package final class ControllerManagerProcess: Sendable {
 
     // MARK: - Races
 
-    /// The running controllers that the actors of a race can replace.
+    /// The running controllers that can be replaced by actors during a race.
     package var raceHosts: [RaceHost] {
         ControllerName.actors.filter(runs).compactMap { name in
             guard let standby = queues.standby(of: name) else { return nil }
@@ -133,7 +133,7 @@ package final class ControllerManagerProcess: Sendable {
     private static let collectorAccount = "generic-garbage-collector"
 
     private typealias Start = (Informers, KubeClient, inout TaskGroup<Void>) -> Void
-    /// A controller, its service account, and how it starts with that account's client.
+    /// A controller, its service account, and the function that starts the controller with that account's client.
     private typealias Entry = (ControllerName, String, Start)
 
     /// The controllers for namespaces, Services, workloads and nodes.
@@ -201,8 +201,8 @@ package final class ControllerManagerProcess: Sendable {
         ]
     }
 
-    /// Limits the rate of a controller that creates pods. When a node keeps rejecting pods, only
-    /// this limit slows most of these controllers down, as it does upstream.
+    /// Limits the request rate of a controller that creates pods. If a node keeps rejecting the
+    /// pods, this limit is the only throttle for most such controllers, as in upstream.
     ///
     /// Differs: only the controllers that create pods have a client rate limit.
     private func limited(_ start: @escaping Start)

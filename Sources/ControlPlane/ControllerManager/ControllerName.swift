@@ -1,6 +1,6 @@
 import Encoding
 
-/// The controllers that Kubarium has, as `--controllers` names them without `-controller`.
+/// Kubarium's controllers. The names are those of `--controllers`, without the suffix `-controller`.
 ///
 /// Upstream: kubernetes cmd/kube-controller-manager/names/controller_names.go.
 package enum ControllerName: String, CaseIterable, Sendable {
@@ -43,7 +43,7 @@ package enum ControllerName: String, CaseIterable, Sendable {
         ].contains($0)
     }
 
-    /// The name that upstream accepts besides the long one.
+    /// The short name that upstream also accepts for this controller.
     private var alias: String? {
         switch self {
         case .attachDetach: "attachdetach"
@@ -68,7 +68,7 @@ package enum ControllerName: String, CaseIterable, Sendable {
         }
     }
 
-    /// The names of upstream's other controllers.
+    /// The names of the upstream controllers that Kubarium does not simulate.
     private static let others =
         [
             "cloud-node-lifecycle", "persistentvolume-expander", "route", "service",
@@ -86,8 +86,8 @@ package enum ControllerName: String, CaseIterable, Sendable {
     /// Upstream's message for a name that it does not know.
     package struct Unknown: Error, CustomStringConvertible { package let description: String }
 
-    /// The controllers that `--controllers` enables, and the items that name a controller that
-    /// Kubarium lacks. If several items name the same controller, the first one applies.
+    /// Parses `--controllers`. Returns the enabled controllers. Also returns the items whose controllers
+    /// Kubarium does not simulate. If several items refer to the same controller, the first item applies.
     package static func selection(_ items: [String]) throws(Unknown) -> (
         running: Set<ControllerName>, unsimulated: [String]
     ) {

@@ -14,6 +14,6 @@ package struct ControllerOptions: Sendable {
     /// The maximum lifetime of a signed certificate.
     package var certificateLifetime = Defaults.certificateLifetime
 
-    /// kubeadm's options.
+    /// Creates the options that kubeadm uses.
     package init() {}
 }

@@ -11,7 +11,7 @@ enum Defaults {
     static let namespaceDeletionGracePeriod = Duration.seconds(5)
     /// How long to wait for other controllers' finalizers before a namespace is checked again.
     static let finalizerWait = Duration.seconds(8)
-    /// Upstream: pkg/controller/replicaset BurstReplicas; also of DaemonSets (250).
+    /// Upstream: pkg/controller/replicaset BurstReplicas. Upstream's value for DaemonSets is 250.
     static let burstReplicas = 500
     static let daemonBurst = 250
     /// The first delay before a node's failed daemon pod is replaced; it doubles with each failure.
@@ -20,7 +20,7 @@ enum Defaults {
     static let daemonBackoffLimit = Duration.minutes(15)
     /// The size of the first batch of pod creations. Each successful batch doubles the size.
     static let slowStartInitialBatch = 1
-    /// How long an evicted pod that still exists counts as disrupted. Upstream: DeletionTimeout.
+    /// How long an evicted pod is counted as disrupted while it still exists. Upstream: DeletionTimeout.
     static let disruptionTimeout = Duration.minutes(2)
     /// How long to wait for a creation or deletion to be observed. Upstream: ExpectationsTimeout.
     static let expectationTimeout = Duration.minutes(5)
@@ -28,15 +28,15 @@ enum Defaults {
     static let endpointsPerSlice = 100
     /// Upstream: endpoints controller, `maxCapacity`.
     static let endpointsAddressesMax = 1000
-    /// How often a claim without a volume looks for one. Upstream: `--pvclaimbinder-sync-period`.
+    /// How often an unbound claim is checked for a matching volume. Upstream: `--pvclaimbinder-sync-period`.
     static let claimSyncPeriod = Duration.seconds(15)
-    /// How long a node that is not Ready keeps a volume. Upstream: ReconcilerMaxWaitForUnmountDuration.
+    /// How long a volume stays attached to a node that is not Ready. Upstream: ReconcilerMaxWaitForUnmountDuration.
     static let maxWaitForUnmount = Duration.minutes(6)
-    /// How often the controller checks whether such a volume may be detached.
+    /// How often the controller checks whether a volume may be detached from a node that is not Ready.
     static let detachRetry = Duration.seconds(5)
     /// How often a volume that is being wiped is checked.
     static let recyclerPoll = Duration.seconds(2)
-    /// A range for the pods of each node. Source: `--cluster-cidr`, `--node-cidr-mask-size`.
+    /// The pod CIDRs that are assigned to nodes, one per node. Source: `--cluster-cidr`, `--node-cidr-mask-size`.
     static let podRanges = (0..<256).map { "10.244.\($0).0/24" }
     /// `--node-monitor-period`.
     static let nodeMonitorPeriod = Duration.seconds(5)
@@ -44,19 +44,18 @@ enum Defaults {
     static let nodeMonitorGracePeriod = Duration.seconds(50)
     /// `--node-startup-grace-period`.
     static let nodeStartupGracePeriod = Duration.seconds(60)
-    /// The delay between a node check and the `NoExecute` taints. Upstream: `NodeEvictionPeriod`.
+    /// The delay between checking the nodes and adding `NoExecute` taints. Upstream: `NodeEvictionPeriod`.
     static let nodeEvictionPeriod = Duration.milliseconds(100)
-    /// The time between evictions from two nodes of a zone. Source: `--node-eviction-rate`, 0.1.
+    /// The minimum time between two node evictions in one zone. Source: `--node-eviction-rate`, 0.1.
     static let evictionInterval = Duration.seconds(10)
-    /// The eviction interval in a large zone in which most nodes are not ready. Source:
+    /// The eviction interval for a large zone when most of its nodes are not ready. Source:
     /// `--secondary-node-eviction-rate`, 0.01.
     static let secondaryEvictionInterval = Duration.seconds(100)
-    /// A zone with more than this is large. Unit: nodes. Source: `--large-cluster-size-threshold`.
+    /// A zone with more nodes than this is large. Source: `--large-cluster-size-threshold`.
     static let largeZoneSize = 50
     /// The fraction of not-ready nodes that makes a zone unhealthy. Source: `--unhealthy-zone-threshold`.
     static let unhealthyZoneThreshold = 0.55
-    /// The number of attempts to write a taint when the node update has a conflict. Upstream:
-    /// `UpdateTaintBackoff`.
+    /// How many times the controller tries to write a taint if node updates conflict. Upstream: `UpdateTaintBackoff`.
     static let taintAttempts = 5
     /// The initial and the maximum delay after a failed sync of a Job.
     static let jobRetry = Duration.seconds(1)
@@ -68,7 +67,7 @@ enum Defaults {
     static let jobIndexLimit = 100_000
     /// Upstream: pkg/controller/podgc gcCheckPeriod.
     static let podCollectionPeriod = Duration.seconds(20)
-    /// Unit: ended pods that are kept. Source: `--terminated-pod-gc-threshold`.
+    /// The maximum number of finished pods that are kept. Source: `--terminated-pod-gc-threshold`.
     static let terminatedPodThreshold = 12_500
     /// A controller's limit of requests per second, and its burst size. Source: `--kube-api-qps`,
     /// `--kube-api-burst`.
@@ -81,7 +80,7 @@ enum Defaults {
     /// How long an issued, denied or failed request is kept. Upstream: `approvedExpiration`,
     /// `deniedExpiration`.
     static let closedRequestLifetime = Duration.hours(1)
-    /// How long a request waits for its approval, or its certificate. Upstream: `pendingExpiration`.
+    /// How long a request may wait for its approval or its certificate. Upstream: `pendingExpiration`.
     static let openRequestLifetime = Duration.hours(24)
     /// A margin that ensures that the scheduled time has passed. Upstream: cronjob nextScheduleDelta.
     static let cronDelay = Duration.milliseconds(100)

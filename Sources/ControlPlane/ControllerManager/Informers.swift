@@ -18,10 +18,10 @@ final class Informers: Sendable {
     let podsByController: ControllerIndex<Pod>
     let podsByLabel: LabelIndex<Pod>
     let podsByNode: InformerIndex<Pod>
-    /// Live pods are those that have not finished. The cache can also hold up to 12,500 finished pods.
+    /// The live (unfinished) pods by controller. The cache itself can also hold up to 12,500 finished pods.
     let livePodsByController: ControllerIndex<Pod>
     let livePodsByLabel: LabelIndex<Pod>
-    /// By `NAMESPACE/NAME` of each PersistentVolumeClaim that they use.
+    /// The live pods, indexed by the `NAMESPACE/NAME` of each PersistentVolumeClaim that they use.
     let livePodsByClaim: InformerIndex<Pod>
     let backends: BackendCache
     let nodes: Informer<Node>

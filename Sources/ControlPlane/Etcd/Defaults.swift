@@ -1,32 +1,32 @@
-/// The limits and defaults of the store, each with its unit and where it comes from.
+/// The store's limits and defaults, each documented with its unit and source.
 package enum Defaults {
-    /// Unit: operations in one branch of a transaction.
+    /// The maximum number of operations in one branch of a transaction.
     ///
     /// Upstream: etcd server/embed/config.go `DefaultMaxTxnOps`.
     package static let maxTransactionOperations = 128
-    /// Unit: bytes of keys and values in one request.
+    /// The maximum total size of the keys and values in one request, in bytes.
     ///
     /// Upstream: etcd server/embed/config.go `DefaultMaxRequestBytes` (1.5 MiB).
     package static let maxRequestBytes = 1_572_864
-    /// Unit: seconds; a shorter lease is lengthened to this.
+    /// The minimum lease duration in seconds. A shorter lease is extended to this.
     ///
     /// Source: one and a half election timeouts of 1 s, rounded up to whole seconds.
     package static let minLeaseSeconds: Int64 = 2
-    /// Unit: seconds. Upstream: etcd server/lease/lessor.go `MaxLeaseTTL`.
+    /// The maximum lease duration in seconds. Upstream: etcd server/lease/lessor.go `MaxLeaseTTL`.
     package static let maxLeaseSeconds: Int64 = 9_000_000_000
-    /// Unit: bytes; `etcdctl endpoint status` shows it.
+    /// The default limit on the database size in bytes, as `etcdctl endpoint status` shows it.
     ///
     /// Upstream: etcd server/storage/quota.go `DefaultQuotaBytes` (2 GiB).
     package static let quotaBytes: Int64 = 2_147_483_648
-    /// Unit: revisions that wait for one slow watcher before it has to catch up from history.
+    /// How many revisions are buffered for a slow watcher before it must catch up from the history.
     ///
     /// Upstream: etcd server/storage/mvcc/watchable_store.go `chanBufLen` (128).
     package static let watcherBufferRevisions = 128
-    /// Unit: past revisions that a watch delivers in one batch.
+    /// The maximum number of past revisions that a watch delivers in one batch.
     ///
     /// Upstream: etcd server/storage/mvcc/watcher_group.go `watchBatchMaxRevs`.
     package static let watchBatchRevisions = 1000
-    /// How long a watch is idle before it sends a progress notification, if it asked for them.
+    /// The idle time after which a watch sends a progress notification, if the client asked for notifications.
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/watch.go `GetProgressReportInterval`.
     package static let progressInterval: Duration = .seconds(600)
@@ -34,16 +34,15 @@ package enum Defaults {
     ///
     /// Upstream: etcd server/auth/simple_token.go `simpleTokenTTLDefault`.
     package static let tokenLifetime: Duration = .seconds(300)
-    /// Unit: letters of a token. Upstream: etcd server/auth/simple_token.go.
+    /// The number of letters in a token. Upstream: etcd server/auth/simple_token.go.
     package static let tokenLetters = 16
-    /// Unit: rounds of hashing for a password.
+    /// The number of times that a password is hashed.
     package static let passwordRounds = 1024
-    /// The maximum size of an index chunk: about the square root of a cluster's key count. Unit: keys.
+    /// The maximum number of keys in an index chunk. It is about the square root of a cluster's key count.
     package static let indexChunkKeys = 256
-    /// Unit: bytes of one page of the database file.
+    /// The size of one page of the database file, in bytes.
     package static let pageBytes: Int64 = 4096
-    /// Unit: members; the largest group that etcd recommends, since each write waits for a
-    /// majority.
+    /// The maximum number of members. etcd recommends no larger group, because each write waits for a majority.
     package static let groupMembersMax = 7
     /// One tick of a group's Raft clock. Upstream: etcd server/embed/config.go `TickMs`.
     package static let raftTick: Duration = .milliseconds(100)
@@ -51,12 +50,11 @@ package enum Defaults {
     ///
     /// Upstream: etcd server/lease/lessor.go `expiredLeaseRetryInterval`.
     static let leaseCheckPeriod: Duration = .milliseconds(500)
-    /// Unit: ticks without a leader after which a member's watches end; three election
-    /// timeouts.
+    /// A member ends its watches after this many ticks (three election timeouts) without a leader.
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/interceptor.go `maxNoLeaderCnt`.
     package static let watchLeaderlessTicks = 30
-    /// A group member's request timeout: five seconds, and time for two elections.
+    /// A group member's request timeout: five seconds plus the time for two elections.
     ///
     /// Upstream: etcd server/config/config.go `ReqTimeout`.
     package static let requestTimeout: Duration = .seconds(7)
@@ -64,10 +62,10 @@ package enum Defaults {
     ///
     /// Upstream: etcd server/etcdserver/v3_server.go `readIndexRetryTime`.
     package static let readIndexRetry: Duration = .milliseconds(500)
-    /// Unit: entries between two snapshots of a group's log.
+    /// The number of log entries between two snapshots.
     ///
-    /// Upstream: etcd server/etcdserver/server.go `DefaultSnapshotCount`, and half of it
-    /// `DefaultSnapshotCatchUpEntries`.
+    /// Upstream: etcd server/etcdserver/server.go `DefaultSnapshotCount`. `DefaultSnapshotCatchUpEntries` is half of
+    /// that.
     package static let snapshotCount = 10_000
     /// How long a client tries to reach a member that does not answer.
     ///

@@ -2,8 +2,8 @@ package import API
 
 /// Finds the strategy of each kind: its defaults, validation and update rules.
 ///
-/// Each family has a file: `WorkloadKinds`, `BatchKinds`, `ConfigKinds`, ... A kind that none of
-/// them lists gets only the rules that apply to all kinds.
+/// Each family of kinds has its own file, such as `WorkloadKinds`, `BatchKinds` or `ConfigKinds`. A kind that is in no
+/// family gets only the rules that apply to all kinds.
 package enum BuiltInKinds {
     /// The rules for objects served at `resource`.
     package static func strategy(for resource: GroupVersionResource) -> any Strategy {
@@ -30,7 +30,7 @@ package enum BuiltInKinds {
         return all
     }()
 
-    /// Kinds whose `metadata.generation` counts changes of their spec.
+    /// The kinds whose `metadata.generation` increases when their spec changes.
     private static let withSpecGeneration: Set<String> = [
         "mutatingadmissionpolicybindings.admissionregistration.k8s.io"
     ]

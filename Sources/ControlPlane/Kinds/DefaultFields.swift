@@ -1,6 +1,6 @@
 package import API
 
-/// Fills the fields of one type that a client left out, with the defaults that the schema lists.
+/// Fills in schema defaults for the fields that a client omitted. Each instance handles one type.
 ///
 /// Each new field is inserted at its place in the schema's order, because the API server writes
 /// fields in the order in which they are stored.
@@ -16,7 +16,7 @@ package struct DefaultFields: Sendable {
         }
     }
 
-    /// Uses the given defaults instead of the schema's, for defaults that apply only under a condition.
+    /// Uses the given defaults instead of the schema's defaults. Use it for defaults that apply only under a condition.
     init(_ typeName: String, only fields: KeyValuePairs<String, Value>) {
         type = Schema.shared.type(named: typeName)
         self.fields = fields.map { (name: $0.key, value: $0.value) }

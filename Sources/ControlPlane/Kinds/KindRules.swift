@@ -14,7 +14,7 @@ struct KindRules: Strategy {
     var initialStatus: Value?
     var metadataKeptByStatus: [String] = []
     var generationMembers: [String] = []
-    /// The metadata fields whose change also increases the generation.
+    /// The metadata fields that also increase the generation when they change.
     var generationMetadata: [String] = []
     var allowsCreateOnUpdate = false
     var allowsUnconditionalUpdate = true
@@ -67,7 +67,7 @@ struct KindRules: Strategy {
 
     func warnings(for object: Value, old: Value?, _ context: StrategyContext) -> [String] {
         if context.subresource == "status" { return [] }
-        // Warnings are not repeated for updates that keep the generation.
+        // Do not repeat the warnings if the update leaves the generation unchanged.
         if let old, !generationMembers.isEmpty, !makesNewGeneration(object, old: old) { return [] }
         return warningTexts?(object, old) ?? []
     }
@@ -79,7 +79,7 @@ struct KindRules: Strategy {
 
 /// Helps to validate name prefixes (`generateName`).
 package enum NamePrefix {
-    /// Replaces a trailing dash in a prefix before validation, because the server appends letters to it.
+    /// Replaces a prefix's trailing dash with a letter for validation, because the server will append a suffix.
     package static func masked(_ name: String, isPrefix: Bool) -> String {
         isPrefix && name.utf8.count > 1 && name.hasSuffix("-") ? name.dropLast() + "a" : name
     }

@@ -2,17 +2,17 @@ package import API
 
 /// Per-resource settings for storing and serving objects, such as the etcd path and expiry.
 package struct ResourceTraits: Sendable {
-    /// The part of its etcd keys after `/registry/`.
+    /// The resource's path in etcd keys, after `/registry/`.
     package let storagePath: String
     /// Whether a delete answers with the object instead of a Status.
     package let returnsDeletedObject: Bool
-    /// Whether etcd removes its objects after a time.
+    /// Whether etcd removes the resource's objects after a time to live.
     package let expires: Bool
     /// The warning for every request to a deprecated resource.
     package let deprecation: String?
-    /// The warning for a delete that orphans dependents because it names no propagation policy.
+    /// The warning to send if a delete specifies no propagation policy and therefore orphans the dependents.
     package let orphanWarning: String?
-    /// A label by which controllers list the resource, so that the watch cache keeps an index of it.
+    /// The label by which the watch cache indexes objects, because controllers list the resource by that label.
     package let indexedLabel: String?
 
     /// The traits of a built-in or custom resource.
@@ -62,8 +62,8 @@ private enum StoragePrefix {
         GroupResource(group: "events.k8s.io", resource: "events"): "events",
         GroupResource(group: "networking.k8s.io", resource: "ingresses"): "ingress",
     ]
-    /// The groups whose name is omitted from the key. The keys of all other groups, such as those
-    /// of custom resources, include it.
+    /// The groups whose name is omitted from the key. For all other groups, including custom
+    /// resource groups, the key includes the group name.
     private static let builtInGroups: Set<String> = [
         "", "apps", "batch", "autoscaling", "policy", "events.k8s.io", "rbac.authorization.k8s.io",
         "networking.k8s.io", "storage.k8s.io", "coordination.k8s.io", "discovery.k8s.io",

@@ -3,8 +3,8 @@ package import Simulation
 
 /// The rules that the registry applies to one kind: defaults, validation, updates and deletion.
 ///
-/// The generic store (`ResourceStore`) does what is the same for all: names, uids, versions,
-/// generations, finalizers, graceful deletion. It asks the strategy in this order:
+/// The generic store (`ResourceStore`) handles what all kinds share: names, uids, versions, generations, finalizers and
+/// graceful deletion. It calls the strategy in this order:
 /// ```
 /// create   setDefaults, (mutating admission, setDefaults), prepareForCreate, validate, warnings
 /// update   setDefaults, (mutating admission, setDefaults), prepareForUpdate, validateUpdate, warnings
@@ -16,15 +16,15 @@ package protocol Strategy: Sendable {
     /// Fills in what the client left out. Called on both create and update.
     func setDefaults(_ object: inout Value)
 
-    /// Clears or sets the fields that a client may not control. Name, namespace, uid, creationTimestamp and
-    /// generation are set already; `status` is dropped already when `hasStatus`.
+    /// Clears or sets the fields that a client may not control. The name, namespace, uid, creationTimestamp and
+    /// generation are already set. If `hasStatus` is true, `status` has already been dropped.
     func prepareForCreate(_ object: inout Value, _ context: StrategyContext)
 
     /// The validation errors of a new object, apart from its metadata, which has already been checked.
     func validate(_ object: Value, _ context: StrategyContext) -> [FieldError]
 
-    /// Restores the fields that an update may not change. `status` has already been restored. For the
-    /// subresource `status`, all other fields have been restored instead, apart from some metadata.
+    /// Restores the fields that an update may not change. For an ordinary update, `status` has already been
+    /// restored. For a status update, everything except `status` and some metadata has already been restored.
     func prepareForUpdate(_ object: inout Value, old: Value, _ context: StrategyContext)
 
     /// The validation errors of an update. The metadata has already been checked. For an update of
@@ -38,16 +38,16 @@ package protocol Strategy: Sendable {
     /// subdomain.
     func nameProblems(_ name: String, isPrefix: Bool) -> [String]
 
-    /// Whether a finalizer needs no domain, as for custom resources.
+    /// Whether a finalizer's name may omit the domain, as it may for custom resources.
     var allowsPlainFinalizers: Bool { get }
 
-    /// Whether a PUT to a name that does not exist creates the object.
+    /// Whether a PUT creates the object if the object does not exist.
     var allowsCreateOnUpdate: Bool { get }
 
-    /// Whether a PUT without a resourceVersion overwrites whatever is there.
+    /// Whether a PUT without a resourceVersion overwrites the stored object unconditionally.
     var allowsUnconditionalUpdate: Bool { get }
 
-    /// Whether `status` is kept apart: dropped on create, untouched by an update of the object.
+    /// Whether `status` is written separately. If so, a create drops it and an update of the object preserves it.
     var hasStatus: Bool { get }
 
     /// The metadata fields that a status update cannot change. For most kinds the list is empty.
@@ -55,11 +55,11 @@ package protocol Strategy: Sendable {
 
     /// The top-level fields that are never tracked in `managedFields`.
     ///
-    /// Upstream: `GetResetFields`, apart from what `hasStatus` covers.
+    /// Upstream: `GetResetFields`, without the fields that `hasStatus` covers.
     var unmanagedMembers: [String] { get }
 
-    /// The top-level fields whose change increases `metadata.generation`; empty for kinds that have
-    /// no generation (ConfigMap, Service, ...).
+    /// The top-level fields that increase `metadata.generation` when they change. Empty for kinds that have no
+    /// generation, such as ConfigMap and Service.
     var generationMembers: [String] { get }
 
     /// Whether an update raises `metadata.generation`: by default if one of `generationMembers`
@@ -69,7 +69,7 @@ package protocol Strategy: Sendable {
     /// Changes an object when its deletion is requested; a finalizer added here delays the removal.
     func prepareForDelete(_ object: inout Value, now: SimulatedInstant)
 
-    /// Whether something other than `metadata.finalizers` keeps a deleted object.
+    /// Whether something other than `metadata.finalizers` delays the removal of a deleted object.
     func isHeld(_ object: Value) -> Bool
 
     /// Marks an object whose deletion is blocked by finalizers. Return false to use the generic marking.
@@ -82,8 +82,8 @@ package protocol Strategy: Sendable {
     /// Whether a delete without a propagation policy orphans the dependents.
     var orphansByDefault: Bool { get }
 
-    /// What a field selector may ask for, beyond `metadata.name` and `metadata.namespace`:
-    /// `spec.nodeName`, `status.phase`.
+    /// The fields that a field selector may use besides `metadata.name` and `metadata.namespace`, such as
+    /// `spec.nodeName` and `status.phase`.
     var selectableFields: [String] { get }
 
     /// The value of a selectable field; by default the string at that path, or "".
@@ -95,13 +95,13 @@ package struct StrategyContext: Sendable {
     package var now: SimulatedInstant
     package var user: UserInfo
     package var resource: GroupVersionResource
-    /// Empty for the object itself; `status`, `scale`, `binding`, ...
+    /// The subresource, such as `status`, `scale` or `binding`; empty for the object itself.
     package var subresource: String
     /// A new object as the client sent it, before defaulting; nil on update.
     package var sent: Value?
     /// Collects warnings for the client; nil if they are not needed.
     package var warnings: WarningRecorder?
-    /// For names, ports and the like that the server chooses.
+    /// The source of random numbers for values that the server chooses, such as names and ports.
     package var random: RandomStream
 
     package init(

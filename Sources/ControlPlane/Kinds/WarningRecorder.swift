@@ -9,11 +9,11 @@ package import Simulation
 /// Upstream: kubernetes apiserver/pkg/warning/context.go,
 /// apiserver/pkg/endpoints/filters/warning.go.
 package final class WarningRecorder: Sendable {
-    /// Unit: characters, of all warnings together.
+    /// The maximum total length of all warnings, in characters.
     private static let lengthMax = 4 * 1024
-    /// The length to which each warning is cut if the total is too long. Unit: characters.
+    /// The number of characters to which each warning is truncated if the total is too long.
     private static let shortLengthMax = 256
-    /// More warnings than a response can show. Checks that warn about pairs stop at this number.
+    /// Pairwise checks stop after this many warnings, which is more than one response can show.
     static let countMax = 1024
 
     private let state: Confined<State>
@@ -34,7 +34,7 @@ package final class WarningRecorder: Sendable {
         }
     }
 
-    /// The values of the `Warning` headers, cut short when there are too many for a client's buffers.
+    /// The values of the `Warning` headers. They are truncated if the warnings would overflow a client's buffers.
     package var headers: [String] {
         texts.isEmpty ? [] : shownTexts.map { "299 - \(GoText.quoted($0))" }
     }

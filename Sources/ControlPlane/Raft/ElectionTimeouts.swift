@@ -6,7 +6,7 @@ struct ElectionTimeouts: Sendable {
 
     init(seed: UInt64) { state = seed }
 
-    /// Unit: ticks, from `ticks` up to twice as many.
+    /// Draws a timeout of at least `ticks` ticks and less than twice that.
     mutating func draw(_ ticks: Int) -> Int {
         state &+= 0x9e37_79b9_7f4a_7c15
         var mixed = state

@@ -1,6 +1,6 @@
 /// A command for the replicated state machine.
 package protocol RaftCommand: Sendable {
-    /// The approximate size on the wire, used to limit the size of messages. Unit: bytes.
+    /// The approximate size on the wire in bytes. It is used to limit the size of messages.
     var byteCount: Int { get }
 }
 
@@ -16,7 +16,7 @@ package struct Entry<Command: RaftCommand>: Sendable {
         ///
         /// Source: Raft §8.
         case noOperation
-        /// Something for the state machine.
+        /// A command for the state machine.
         case command(Command)
         /// A membership change, with an optional command for the state machine.
         case configuration(ConfigurationChange, Command?)
@@ -45,8 +45,8 @@ package struct Entry<Command: RaftCommand>: Sendable {
 
 /// The state that a member must write to disk before it sends any message that depends on it.
 ///
-/// Source: Raft figure 2, "Persistent state on all servers". Storing the commit index is optional;
-/// it only saves waiting for the next leader to announce it.
+/// Source: Raft figure 2, "Persistent state on all servers". Storing the commit index is optional. Without it, a
+/// restarted member must wait for the next leader to announce the index.
 package struct HardState: Hashable, Sendable {
     package var term: Term
     /// The candidate that this member voted for in `term`.

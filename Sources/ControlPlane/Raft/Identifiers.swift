@@ -30,7 +30,7 @@ extension Term: ExpressibleByIntegerLiteral, CustomStringConvertible {
     package var description: String { String(rawValue) }
 }
 
-/// The place of an entry in the log; the first entry has 1, and 0 means "before all entries".
+/// The index of an entry in the log. The first entry has index 1, and 0 means "before all entries".
 package struct LogIndex: Hashable, Comparable, Sendable {
     package var rawValue: UInt64
 
@@ -59,8 +59,8 @@ extension LogIndex: ExpressibleByIntegerLiteral, CustomStringConvertible {
 
 /// Where a log ends: the index of an entry, and the term that wrote it.
 ///
-/// Positions are ordered by how up to date a log that ends there is: the later term wins, and
-/// within a term the longer log. Two logs that share a position are the same up to it.
+/// A greater position means a more up-to-date log: terms are compared first, and then indexes. If two logs contain the
+/// same position, they are identical up to that position.
 ///
 /// Source: Raft §5.4.1 (the order), §5.3 (the Log Matching Property).
 package struct Position: Hashable, Comparable, Sendable, CustomStringConvertible {

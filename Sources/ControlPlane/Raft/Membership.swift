@@ -1,14 +1,13 @@
 /// The members of the group: voters and learners.
 ///
-/// Membership changes by one member at a time. Any majority of the old group then overlaps any
-/// majority of the new one, so the two can never decide differently (dissertation §4.1).
+/// Membership changes by one member at a time. Any majority of the old group then overlaps any majority of the new one,
+/// so the two majorities can never decide differently (dissertation §4.1).
 ///
-/// A Raft membership change takes effect when it is applied, as in etcd, not when it is
-/// appended, as in the dissertation. This is safe because a leader proposes a change only after
-/// applying the previous one, and no member campaigns while a committed change is unapplied. The
-/// drawback: if one of two voters is removed and stops before the other learns that the removal is
-/// committed, the other waits forever. So a group of two should first grow to three, as etcd
-/// advises.
+/// As in etcd, a Raft membership change takes effect when it is applied. In the dissertation, it takes effect
+/// when it is appended. etcd's rule is safe because a leader proposes a change only after applying the
+/// previous one, and no member campaigns while a committed change is unapplied. The drawback: in a group of
+/// two, the removed voter may stop before the remaining voter learns that the removal is committed. The
+/// remaining voter then waits forever. So a group of two should first grow to three, as etcd advises.
 package struct Membership: Hashable, Sendable {
     package private(set) var voters: [NodeID]
     /// Learners receive the log but do not count toward a quorum (dissertation §4.2.1).
@@ -35,7 +34,7 @@ package struct Membership: Hashable, Sendable {
                 voters: voters.filter { $0 != node } + [node],
                 learners: learners.filter { $0 != node })
         case .addLearner(let node):
-            // Adding a voter as a learner does not demote it: that would be a removal.
+            // Adding an existing voter as a learner has no effect, because a demotion would amount to a removal.
             if voters.contains(node) { return self }
             return Membership(
                 voters: voters, learners: learners.filter { $0 != node } + [node])

@@ -10,22 +10,22 @@ package struct Message<Command: RaftCommand>: Sendable {
 
     /// The kinds of messages, each request followed by its responses.
     package enum Body: Sendable {
-        /// RequestVote (Raft §5.2). `isPreVote`: would you vote for me, if I asked? (dissertation §9.6)
-        /// `isTransfer`: the leader itself asked for this election (dissertation §3.10).
+        /// RequestVote (Raft §5.2). A pre-vote only asks whether the receiver would grant its vote (dissertation §9.6).
+        /// `isTransfer` is true if the leader itself asked for this election (dissertation §3.10).
         case requestVote(last: Position, isPreVote: Bool, isTransfer: Bool)
         case voteResponse(isGranted: Bool, isPreVote: Bool)
         /// AppendEntries (Raft §5.3): the entries after `previous`, and the leader's commit index.
         case append(previous: Position, entries: [Entry<Command>], commitIndex: LogIndex)
         /// The follower's log matches the leader's up to `matched`.
         case appendAccepted(matched: LogIndex)
-        /// The follower has no matching entry at `rejected`; `hint` is the last position where its
-        /// log may match the leader's.
+        /// The follower has no matching entry at `rejected`. `hint` is the last position where the
+        /// two logs may match.
         case appendRejected(rejected: LogIndex, hint: Position)
         /// Asserts leadership; `round` ties the responses to pending reads (dissertation §6.4).
         case heartbeat(commitIndex: LogIndex, round: UInt64)
         case heartbeatResponse(round: UInt64)
-        /// InstallSnapshot (Raft §7). The driver attaches the state and puts its position in the
-        /// metadata.
+        /// InstallSnapshot (Raft §7). The driver attaches the state and records the state's log
+        /// position in the metadata.
         case installSnapshot(SnapshotMetadata)
         /// Tells the receiver to start an election now, to take over leadership (dissertation §3.10).
         case timeoutNow
@@ -43,7 +43,7 @@ package struct Message<Command: RaftCommand>: Sendable {
         self.body = body
     }
 
-    /// Whether only a leader sends this kind of message, so that the sender leads its term.
+    /// Whether only a leader sends this kind of message. If so, the sender is the leader of the message's term.
     var isFromLeader: Bool {
         switch body {
         case .append, .heartbeat, .installSnapshot: true
@@ -51,11 +51,11 @@ package struct Message<Command: RaftCommand>: Sendable {
         }
     }
 
-    /// Whether the message carries a term that has not begun, which the receiver must not adopt.
+    /// Whether the message carries a term that has not begun yet. The receiver must not adopt such a term.
     var isAboutFutureTerm: Bool {
         switch body {
         case .requestVote(_, let isPreVote, _): isPreVote
-        // A refusal comes with the voter's real term.
+        // A refused pre-vote carries the voter's actual term.
         case .voteResponse(let isGranted, let isPreVote): isPreVote && isGranted
         default: false
         }

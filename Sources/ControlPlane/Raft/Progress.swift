@@ -23,13 +23,13 @@ package struct Progress: Sendable {
     package internal(set) var next: LogIndex
     /// Whether the leader has heard from the member since the last quorum check.
     var isActive: Bool
-    /// Whether the single message of the state `probe` is in flight.
+    /// Whether a probe is in flight. In the state `probe`, only one message is sent at a time.
     var isProbeSent = false
     /// The last index of each message in flight, oldest first.
     var inflight: [LogIndex] = []
     /// The last round of heartbeats that the member has answered.
     var acknowledgedRound: UInt64 = 0
-    /// Unit: ticks since the snapshot was sent; it may have been lost.
+    /// The number of ticks since the snapshot was sent. It is used to detect a lost snapshot.
     var snapshotAge = 0
 
     init(next: LogIndex, isActive: Bool = false) {
@@ -71,7 +71,7 @@ package struct Progress: Sendable {
         switch state {
         case .probe: isProbeSent = true
         case .replicate where !isEmpty:
-            // Assume that the entries arrive; a rejection corrects `next` if they do not.
+            // Assume that the entries will arrive. If they do not, the follower's rejection corrects `next`.
             next = last.next
             inflight.append(last)
         case .replicate, .snapshot: break
@@ -92,7 +92,7 @@ package struct Progress: Sendable {
         return isNews
     }
 
-    /// Records that the member lacks the entry at `index`. Indexes after `hint` are skipped.
+    /// Records that the member lacks the entry at `index`. The next probe skips the indexes after `hint`.
     ///
     /// Returns false if the rejection is stale.
     mutating func rejected(_ index: LogIndex, hint: LogIndex) -> Bool {
@@ -104,8 +104,8 @@ package struct Progress: Sendable {
         case .probe:
             guard index == next.previous else { return false }
             let earlier = max(min(index, hint.next), match.next)
-            // No earlier index is left to try: the member lost entries that it acknowledged. Retry
-            // with each heartbeat instead of at once.
+            // No earlier index is left to try: the member has lost entries that it had
+            // acknowledged. Retry with each heartbeat instead of at once.
             guard earlier < next else { return false }
             next = earlier
             isProbeSent = false

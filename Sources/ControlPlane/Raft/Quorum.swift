@@ -9,7 +9,7 @@ package struct Quorum: Hashable, Sendable {
 
     package init(voters: [NodeID]) { self.voters = voters }
 
-    /// More than half.
+    /// The size of a majority: more than half of the voters.
     package var size: Int { voters.count / 2 + 1 }
 
     /// The outcome of an election so far.
@@ -25,7 +25,7 @@ package struct Quorum: Hashable, Sendable {
         return voters.count - refused < size ? .lost : .open
     }
 
-    /// The highest number that a majority has reached.
+    /// The highest number that a majority of the voters has reached.
     func reached<Number: Comparable>(_ number: (NodeID) -> Number) -> Number? {
         // A single voter, which is the usual case, needs no sorting.
         if voters.count == 1 { return number(voters[0]) }

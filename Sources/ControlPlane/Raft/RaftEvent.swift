@@ -9,7 +9,7 @@ package enum RaftEvent: Hashable, Sendable {
     case startedElection(Term, isPreVote: Bool)
     case voted(for: NodeID, Term, isPreVote: Bool)
     case refused(NodeID, Term, isPreVote: Bool)
-    /// A vote was asked for while the leader is alive.
+    /// The member ignored a vote request because its leader is alive.
     case ignoredVoteRequest(from: NodeID, Term)
     case receivedVote(from: NodeID, isGranted: Bool, isPreVote: Bool)
     case quorumLost(Term)

@@ -13,7 +13,7 @@
 package struct RaftLog<Command: RaftCommand>: Sendable {
     /// The position of the last compacted entry.
     package private(set) var base: Position
-    /// In the order of the log, without gaps, from `base.index + 1`.
+    /// The entries in log order, without gaps, starting at `base.index + 1`.
     package private(set) var entries: [Entry<Command>]
     package private(set) var commitIndex: LogIndex
     package private(set) var appliedIndex: LogIndex
@@ -33,8 +33,8 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
         stableIndex = last
     }
 
-    /// The log of a new group, the same at each of its first members: one change per member,
-    /// committed by agreement in term 1.
+    /// The initial log of a new group, which is identical on all founding members. It has one membership change per
+    /// member, and these entries count as committed in term 1.
     ///
     /// Upstream: etcd raft bootstrap.go, which begins the same way.
     package static func bootstrap(
@@ -55,7 +55,7 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
     package var lastIndex: LogIndex { base.index + entries.count }
     package var last: Position { entries.last?.position ?? base }
 
-    /// The term of the entry at `index`; nil if it is compacted away, or not there yet.
+    /// The term of the entry at `index`; nil if the entry has been compacted or does not exist yet.
     package func term(at index: LogIndex) -> Term? {
         if index == base.index { return base.term }
         return self[index]?.term
@@ -83,7 +83,7 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
         return Array(entries[start..<end])
     }
 
-    /// The entries after `index` and up to `last` that the log still holds.
+    /// The entries after `index`, up to and including `last`. Compacted entries are omitted.
     func entries(after index: LogIndex, upTo last: LogIndex) -> [Entry<Command>] {
         let start = max(index, base.index)
         let end = min(last, lastIndex)
@@ -93,8 +93,8 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
 
     /// The last position at or before `position` where the other member's log may match this one.
     ///
-    /// Leader and follower skip each other's whole terms in this way, instead of trying entry by
-    /// entry (Raft §5.3, the optimization at its end).
+    /// This lets the leader and the follower skip a whole term at a time, instead of trying each entry (Raft §5.3, the
+    /// optimization at its end).
     func lastPossibleMatch(_ position: Position) -> Position {
         var index = min(position.index, lastIndex)
         while index > base.index, let term = term(at: index), term > position.term {
@@ -109,8 +109,8 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
         entries.append(Entry(term: term, index: lastIndex.next, payload: payload))
     }
 
-    /// Appends the entries that a leader sent after `previous`. Nil if this log lacks `previous`,
-    /// or if they conflict with committed entries, which happens only if a disk lost data.
+    /// Appends the entries that a leader sent after `previous`. Returns nil if this log lacks `previous` or if the
+    /// entries conflict with committed ones. Such a conflict happens only if a disk lost data.
     ///
     /// Source: Raft figure 2, AppendEntries steps 2 to 4. Only a conflict truncates the log: a
     /// stale message with fewer entries must not remove any.

@@ -6,7 +6,7 @@
 extension RaftNode {
     /// Whether this member may start an election.
     ///
-    /// With a committed membership change still unapplied, it could count the wrong votes.
+    /// A member must first apply any committed membership change, or it could count votes from the wrong members.
     var canCampaign: Bool {
         guard role != .leader, membership.isVoter(id), restored == nil else { return false }
         return !log.entries(after: log.appliedIndex, upTo: log.commitIndex)
@@ -45,15 +45,15 @@ extension RaftNode {
 
     /// Whether this member has heard from its leader within the minimum election timeout.
     ///
-    /// While this holds for a majority, no other member can be elected, and the leader can rely on
-    /// that (check-quorum; dissertation §6.2).
+    /// While this is true for a majority of members, the leader can be sure that no other member is
+    /// elected (check-quorum; dissertation §6.2).
     var isLeaderAlive: Bool { leader != nil && electionElapsed < settings.electionTicks }
 
     // MARK: - Voting
 
-    /// RequestVote, receiver's side (Raft figure 2).
+    /// Handles RequestVote on the receiver's side (Raft figure 2).
     ///
-    /// A learner votes if asked: the candidate may know of its promotion before the learner does.
+    /// A learner votes if asked, because the candidate may already know that the learner has been promoted.
     mutating func answerVoteRequest(
         _ message: Message<Command>, last: Position, isPreVote: Bool
     ) {
@@ -98,15 +98,15 @@ extension RaftNode {
             leadership.progress[member] = Progress(next: log.lastIndex.next)
         }
         leadership.progress[id]?.match = log.stableIndex
-        // An entry from an earlier term may be a membership change.
+        // Any entry from an earlier term could be a membership change that is still pending.
         leadership.pendingChange = log.lastIndex
         append([.noOperation])
     }
 
     // MARK: - Staying leader
 
-    /// A leader steps down if it has not heard from a majority for one election timeout: there may
-    /// be a new leader, which clients should look for (dissertation §6.2).
+    /// A leader steps down if it has not heard from a majority for one election timeout. A new
+    /// leader may exist, and clients should look for it (dissertation §6.2).
     mutating func checkQuorum() {
         let active = membership.voters.count { voter in
             voter == id || leadership.progress[voter]?.isActive == true

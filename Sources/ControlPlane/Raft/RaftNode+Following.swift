@@ -40,7 +40,7 @@ extension RaftNode {
         if !log.contains(oldLast) {
             events.append(.overwrote(from: previous.index.next, by: leader))
         }
-        // Beyond `matched` this log may differ from the leader's.
+        // After the index `matched`, this log may differ from the leader's log.
         log.commit(to: min(commitIndex, matched))
         send(.appendAccepted(matched: matched), to: leader)
     }

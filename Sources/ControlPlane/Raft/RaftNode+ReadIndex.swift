@@ -1,4 +1,4 @@
-/// Linearizable reads (ReadIndex): they see every acknowledged write, without a log entry.
+/// Linearizable reads (ReadIndex). Such a read sees every acknowledged write, and needs no log entry.
 ///
 /// A leader may have been replaced without knowing it, so it confirms its leadership with a
 /// majority before it answers. A read records the commit index when it arrives, and waits for a
@@ -18,7 +18,7 @@ package struct PendingReads: Sendable {
     }
     /// The last round of heartbeats that was begun.
     var round: UInt64 = 0
-    /// In the order of their rounds.
+    /// The pending reads, in the order of their heartbeat rounds.
     var reads: [Read] = []
     /// The reads that arrived before this leader had committed an entry in its term.
     var early: [(id: ReadID, from: NodeID)] = []
@@ -31,7 +31,7 @@ package struct ReadState: Hashable, Sendable {
 }
 
 extension RaftNode {
-    /// Requests the index for a read. The result arrives in a later `Ready`, unless it is lost.
+    /// Requests the index for a read. The result arrives in a later `Ready`, unless a message is lost.
     ///
     /// Returns false if there is no leader to ask.
     package mutating func readIndex(_ id: ReadID) -> Bool {
@@ -44,7 +44,7 @@ extension RaftNode {
         return true
     }
 
-    /// Handles requests forwarded by other members, and responses to this member's own.
+    /// Handles read index requests from other members, and responses to this member's own requests.
     mutating func serve(_ message: Message<Command>) {
         switch message.body {
         case .propose(let payloads) where role == .leader: _ = propose(payloads)
@@ -59,8 +59,8 @@ extension RaftNode {
 
     private mutating func read(_ id: ReadID, from asker: NodeID) {
         guard log.term(at: log.commitIndex) == term else {
-            // Entries of earlier terms may be committed without this leader knowing it. It learns
-            // the commit index when its own first entry is committed (dissertation §6.4, step 1).
+            // Entries of earlier terms may be committed without this leader knowing it. The leader learns the
+            // commit index when its own first entry is committed (dissertation §6.4, step 1).
             leadership.reads.early.append((id, asker))
             return
         }
@@ -72,7 +72,7 @@ extension RaftNode {
         releaseReads()
     }
 
-    /// Begins the reads that waited for the first commit of the term.
+    /// Starts the reads that were waiting for the leader's first commit in this term.
     mutating func releaseWaitingReads() {
         let early = leadership.reads.early
         leadership.reads.early = []
@@ -91,7 +91,7 @@ extension RaftNode {
         let leadership = leadership
         let id = id
         let confirmed = membership.quorum.reached { voter in
-            // The leader acknowledges itself.
+            // The leader counts as having acknowledged its own latest round.
             voter == id
                 ? leadership.reads.round : leadership.progress[voter]?.acknowledgedRound ?? 0
         }

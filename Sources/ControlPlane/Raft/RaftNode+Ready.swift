@@ -1,20 +1,20 @@
 /// What the driver has to do, in this order: write, send, apply.
 package struct Ready<Command: RaftCommand>: Sendable {
-    /// To be written, if it changed.
+    /// The hard state to write; nil if it has not changed.
     package var hardState: HardState?
-    /// To be installed, before anything that follows.
+    /// The snapshot to install before handling the fields below.
     package var snapshot: SnapshotMetadata?
-    /// To be written, replacing all entries on disk from the first one's index on.
+    /// The entries to write. They replace the entries on disk at and after the first entry's index.
     package var entries: [Entry<Command>] = []
-    /// To be sent once all of the above is on disk.
+    /// The messages to send once all of the above is on disk.
     package var messages: [Message<Command>] = []
-    /// To be applied to the state machine, in this order.
+    /// The entries to apply to the state machine, in order.
     package var committed: [Entry<Command>] = []
     /// Reads to be answered once their index is applied.
     package var reads: [ReadState] = []
     /// Events since the last `Ready`, for logging.
     package var events: [RaftEvent] = []
-    /// Whether the disk must be flushed. A change of only the commit index need not be durable.
+    /// Whether the disk must be flushed. No flush is needed if only the commit index changed.
     package var mustSync = false
 
     package init() {}
@@ -29,7 +29,7 @@ extension RaftNode {
                 || restored != nil || !events.isEmpty)
     }
 
-    /// Returns the pending work. Order: call `advance(_:)` before calling this again.
+    /// Returns the pending work. Call `advance(_:)` before calling this again.
     package mutating func takeReady() -> Ready<Command> {
         precondition(!isReadyTaken, "the last Ready has not been advanced")
         isReadyTaken = true
@@ -58,15 +58,15 @@ extension RaftNode {
         if let last = ready.entries.last { log.stabilize(to: last.position) }
         if let last = ready.committed.last { log.applied(to: last.index) }
         guard role == .leader else { return }
-        // A leader counts toward an entry's quorum only once the entry is on its own disk.
+        // A leader counts itself toward an entry's quorum only after writing the entry to its own disk.
         let stable = log.stableIndex
         if leadership.progress[id]?.accepted(stable) == true, advanceCommit() {
             broadcastAppend()
         }
     }
 
-    /// Applies the membership change of a committed `configuration` entry. Order: call it when
-    /// the driver applies that entry; pass nil if the state machine rejected it.
+    /// Applies the membership change of a committed `configuration` entry. The driver must call this when it applies
+    /// that entry, and pass nil if the state machine rejected the change.
     package mutating func apply(_ change: ConfigurationChange?) {
         guard let change else { return }
         let old = membership
@@ -75,7 +75,7 @@ extension RaftNode {
         events.append(.changed(membership))
         guard role == .leader else { return }
         for member in membership.everyone where leadership.progress[member] == nil {
-            // A new member starts as active, to give it time for its first response.
+            // A new member is initially marked as active, so that it has time to send its first response.
             leadership.progress[member] = Progress(next: log.lastIndex.next, isActive: true)
         }
         for member in old.everyone where !membership.contains(member) {

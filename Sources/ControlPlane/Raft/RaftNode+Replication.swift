@@ -13,7 +13,7 @@ extension RaftNode {
         case noLeader
         /// A leadership transfer is in progress.
         case transferring
-        /// Another membership change is pending, or may be.
+        /// Another membership change is pending, or the leader does not know yet whether one is.
         case changePending
     }
 
@@ -85,8 +85,8 @@ extension RaftNode {
         return true
     }
 
-    /// Sends an empty append to check whether the entries in flight arrived. If they did not, the
-    /// rejection restarts replication from where they were lost.
+    /// Sends an empty append to check whether the entries in flight arrived. If they did not, the follower rejects the
+    /// append, and replication restarts at the lost entries.
     private mutating func probeStream(to peer: NodeID) {
         guard let progress = leadership.progress[peer], progress.state == .replicate else {
             return
@@ -125,7 +125,7 @@ extension RaftNode {
 
     mutating func broadcastHeartbeat() {
         for peer in peers {
-            // A follower must not commit what it does not have.
+            // A follower must not commit entries that it does not have.
             let known = leadership.progress[peer]?.match ?? 0
             send(
                 .heartbeat(
@@ -159,7 +159,7 @@ extension RaftNode {
     }
 
     private mutating func accepted(_ index: LogIndex, by peer: NodeID) {
-        // Ignore a match beyond the leader's last index: it cannot refer to this log.
+        // Ignore an acknowledged index beyond the leader's last index, because it cannot refer to this log.
         guard index <= log.lastIndex else { return }
         let wasPaused = leadership.progress[peer]?
             .isPaused(maxInflight: settings.maxInflightMessages)
@@ -176,9 +176,9 @@ extension RaftNode {
 
     /// Commits the entries that a majority has. Returns whether the commit index advanced.
     ///
-    /// Only an entry of the leader's own term is committed by counting replicas. Earlier entries
-    /// are committed with it, by the Log Matching Property. An older entry on a majority could
-    /// still be overwritten by a leader that never had it (Raft §5.4.2, figure 8).
+    /// Only an entry of the leader's own term is committed by counting replicas. Earlier entries are committed with it,
+    /// by the Log Matching Property. Even if a majority has an entry from an older term, a later leader that lacks the
+    /// entry could still overwrite it (Raft §5.4.2, figure 8).
     mutating func advanceCommit() -> Bool {
         let progress = leadership.progress
         guard let index = membership.quorum.reached({ progress[$0]?.match ?? 0 }),

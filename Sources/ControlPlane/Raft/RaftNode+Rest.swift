@@ -1,8 +1,8 @@
-/// The state of a member that has nothing to do but to send or answer heartbeats.
+/// The state of an idle member, which only sends or answers heartbeats.
 ///
-/// If all members have the same `Rest`, a round of heartbeats only restarts the followers' election timers. A driver
-/// that holds all members, and knows that the messages would arrive, may then call `tickAtRest(times:)` on the leader and
-/// `hearLeaderAtRest()` on each follower instead of sending them.
+/// If all members have the same `Rest`, a round of heartbeats only restarts the followers' election timers. If a driver
+/// has access to all members and knows that the heartbeats would arrive, it need not send them. It may instead call
+/// `tickAtRest(times:)` on the leader and `hearLeaderAtRest()` on each follower.
 package struct Rest: Equatable, Sendable {
     package let term: Term
     package let leader: NodeID
@@ -11,7 +11,7 @@ package struct Rest: Equatable, Sendable {
 }
 
 extension RaftNode {
-    /// Nil while the member has work to do, or its leader or a follower is about to time out.
+    /// The member's idle state; nil if it has work to do, is about to time out, or leads a follower that is not idle.
     package var rest: Rest? {
         guard let leader, !hasReady, log.appliedIndex == log.lastIndex,
             role == .leader ? hasRestingFollowers : isFollowingAfterNextTick
@@ -19,7 +19,7 @@ extension RaftNode {
         return Rest(term: term, leader: leader, last: log.lastIndex)
     }
 
-    /// Whether the next tick only advances the timer, because the member still trusts its leader afterwards.
+    /// Whether this follower will still trust its leader after the next tick. If so, the tick only advances the timer.
     private var isFollowingAfterNextTick: Bool {
         role == .follower && leader != nil && electionElapsed + 1 < settings.electionTicks
     }
@@ -35,8 +35,8 @@ extension RaftNode {
         }
     }
 
-    /// Applies the effect of `times` ticks and their heartbeat responses to an idle leader, whose
-    /// quorum checks all pass.
+    /// Advances an idle leader by `times` ticks, assuming that all heartbeats are answered and all
+    /// quorum checks pass.
     package mutating func tickAtRest(times: Int) {
         electionElapsed = (electionElapsed + times) % settings.electionTicks
     }

@@ -3,7 +3,7 @@
 /// The leader stops accepting proposals, brings the target's log up to date, and tells it to start
 /// an election at once. A transfer that does not finish within an election timeout is aborted.
 extension RaftNode {
-    /// Requests a transfer of leadership to `target`; a follower forwards it to the leader.
+    /// Requests a transfer of leadership to `target`; a follower forwards the request to the leader.
     package mutating func transferLeadership(to target: NodeID) {
         guard role == .leader else {
             if let leader { send(.transferLeadership(to: target), to: leader) }
@@ -21,7 +21,7 @@ extension RaftNode {
         }
     }
 
-    /// Tells the transferee to start its election once its log is up to date.
+    /// Tells the transfer's target to start an election, if the target's log is up to date.
     mutating func completeTransfer() {
         guard let target = leadership.transferee,
             leadership.progress[target]?.match == log.lastIndex

@@ -51,11 +51,10 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
     /// What only a leader has to know.
     package internal(set) var leadership = Leadership()
 
-    /// Unit: ticks since the last message from the leader; on a leader, since its last quorum
-    /// check.
+    /// The number of ticks since the leader's last message or, if this member leads, since its last quorum check.
     var electionElapsed = 0
     var heartbeatElapsed = 0
-    /// Unit: ticks. The election timeout, chosen at random for each term.
+    /// The election timeout in ticks, chosen at random for each term.
     var randomizedElectionTimeout: Int
     private var timeouts: ElectionTimeouts
 
@@ -108,7 +107,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         HardState(term: term, vote: vote, commitIndex: log.commitIndex)
     }
 
-    /// How much of the election timeout has gone by. Unit: percent.
+    /// The elapsed part of the election timeout, in percent.
     package var electionProgress: Int { 100 * electionElapsed / randomizedElectionTimeout }
 
     // MARK: - Time
@@ -162,7 +161,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
 
     /// Rules for Servers (Raft figure 2): a member that sees a later term becomes a follower.
     ///
-    /// Returns false for a message that must not do so.
+    /// Returns false if the message must not make this member a follower.
     private mutating func acceptLaterTerm(_ message: Message<Command>) -> Bool {
         if case .requestVote(_, _, isTransfer: false) = message.body, isLeaderAlive {
             // A partitioned or removed member must not depose a leader that still has a quorum
@@ -177,13 +176,13 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         return true
     }
 
-    /// Answers a message from an older term if the sender can use the answer.
+    /// Answers a message from an older term, but only if the answer is useful to the sender.
     private mutating func answerFromLaterTerm(_ message: Message<Command>) {
         switch message.body {
         case .append, .heartbeat, .installSnapshot:
-            // With pre-vote, this member's later term would never spread: the others reject its
-            // requests while they hear from their leader. This response makes that leader step
-            // down, so that this member takes part in the next election (dissertation §9.6).
+            // With pre-vote, the other members reject this member's requests as long as they hear from
+            // their leader, so they would never learn this member's later term. This response makes that
+            // leader step down, so that this member can take part in the next election (dissertation §9.6).
             send(.heartbeatResponse(round: 0), to: message.from)
         case .requestVote(_, isPreVote: true, _):
             send(.voteResponse(isGranted: false, isPreVote: true), to: message.from)

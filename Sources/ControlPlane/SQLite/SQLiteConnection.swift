@@ -1,6 +1,6 @@
 import CSQLite
 
-/// Runs statements. A connection is valid only within the closure to which `SQLiteDatabase` passes it.
+/// Runs SQL statements. A connection is valid only inside the closure that receives it from `SQLiteDatabase`.
 package struct SQLiteConnection {
     let handle: OpaquePointer
 
@@ -9,7 +9,7 @@ package struct SQLiteConnection {
         try check(sqlite3_exec(handle, script, nil, nil, nil))
     }
 
-    /// Runs one statement with one of `arguments` for each `?`, and returns its rows.
+    /// Runs one statement and returns its rows. Each `?` in the statement takes the next value of `arguments`.
     @discardableResult
     package func run(_ sql: String, _ arguments: [SQLiteValue] = []) throws(SQLiteError)
         -> [SQLiteRow]
@@ -38,7 +38,7 @@ package struct SQLiteConnection {
         try run("PRAGMA \(name)").first?.integer(name) ?? 0
     }
 
-    /// The first damage that SQLite's check of the whole file finds; nil if it finds none.
+    /// Runs SQLite's check of the whole file, and returns the first problem; nil if there is none.
     package func firstDamage() throws(SQLiteError) -> String? {
         let verdict = try run("PRAGMA quick_check(1)").first?.text("quick_check") ?? ""
         return verdict == "ok" ? nil : verdict
@@ -70,7 +70,7 @@ package enum SQLiteValue {
     case text(String)
     case blob([UInt8])
 
-    /// Stores a number of 64 bits in SQLite's signed integer. `SQLiteRow.unsigned` reads it back.
+    /// Stores an unsigned 64-bit number as SQLite's signed integer. `SQLiteRow.unsigned` reads it back.
     package static func unsigned(_ number: UInt64) -> Self { .integer(Int64(bitPattern: number)) }
 
     fileprivate init(column: Int32, of statement: OpaquePointer?) {

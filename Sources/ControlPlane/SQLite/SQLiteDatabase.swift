@@ -3,7 +3,7 @@ import Simulation
 
 /// An open SQLite database. One thread at a time uses its connection.
 package final class SQLiteDatabase: Sendable {
-    /// The address of the connection, because a pointer is not `Sendable`. Zero after `close()`.
+    /// The connection's address as an integer, because a pointer is not `Sendable`. Zero after `close()`.
     private let address: Locked<UInt>
 
     /// Opens the file at `path`, and creates the file if it is missing.
@@ -57,7 +57,7 @@ package final class SQLiteDatabase: Sendable {
     }
 }
 
-/// A failed call of SQLite.
+/// An error from a call to SQLite.
 package struct SQLiteError: Error {
     /// The primary result code, such as `SQLITE_FULL`.
     package let code: Int32

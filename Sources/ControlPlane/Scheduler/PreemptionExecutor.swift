@@ -12,8 +12,8 @@ struct PreemptionExecutor: Sendable {
 
     /// Deletes the candidate's victims, each with its own grace period.
     ///
-    /// The condition is set first, so that controllers can see why the pod ends: a Job may choose
-    /// not to count it as a failure.
+    /// Each victim first gets the `DisruptionTarget` condition, so that controllers can see why it
+    /// ends. A Job may choose not to count such a pod as failed.
     func evict(_ candidate: PreemptionCandidate, for pod: Pod) async {
         for victim in candidate.victims.map(\.pod) {
             let name = victim.namespacedName

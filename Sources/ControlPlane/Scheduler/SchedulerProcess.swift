@@ -3,7 +3,7 @@ package import Client
 package import Encoding
 import Simulation
 
-/// kube-scheduler: gives every pod without a node the node that suits it best.
+/// kube-scheduler: assigns each unscheduled pod to the node that suits it best.
 ///
 /// ```
 ///   informers ──▶ cache (nodes, pods on them)
@@ -16,7 +16,7 @@ import Simulation
 /// for volumes; upstream always binds concurrently.
 package final class SchedulerProcess: Sendable {
     package let name = "kube-scheduler"
-    /// The cycle of each profile. Pods that name no profile of this scheduler are left alone.
+    /// The scheduling cycle for each profile. Pods whose `schedulerName` matches no profile are ignored.
     private let cycles: [String: SchedulingCycle]
     private let client: KubeClient
     private let configuration: SchedulerConfiguration
@@ -44,7 +44,7 @@ package final class SchedulerProcess: Sendable {
         var hasSynced = false
     }
 
-    /// `host` is the machine it runs on.
+    /// Creates a scheduler that runs on the machine `host`.
     package init(
         client: KubeClient, configuration: SchedulerConfiguration = SchedulerConfiguration(),
         host: String = "localhost"
@@ -127,7 +127,7 @@ package final class SchedulerProcess: Sendable {
         state.value.queue.dueNames.map { History.Subject(Pod.kind, $0) }
     }
 
-    /// The pods that count on a node although the informer shows no binding.
+    /// The assumed pods: the cache counts them on a node, but the informer does not show their binding yet.
     private var assumptions: [Remark] {
         pods.list().filter { $0.spec.nodeName == nil }.compactMap { pod in
             state.value.cache.node(of: pod.namespacedName).map {
@@ -248,7 +248,7 @@ package final class SchedulerProcess: Sendable {
     private func nextPod() async throws(CancellationError) -> Pod? {
         try await standby.waitUntilOff()
         let hasMove = try await RaceActor.current?.awaitMove { [self] in dueKeys.first } ?? false
-        // A race actor retries a pod whenever it gets a move, so it ignores the back-off.
+        // An actor in a race ignores the back-off, and retries a pod on each of its moves.
         let now = simulation.now.advanced(by: hasMove ? Defaults.backoffLimit : .zero)
         return state.value.queue.pop(at: now)?.pod
     }
@@ -259,11 +259,11 @@ package final class SchedulerProcess: Sendable {
         if pause > .zero { _ = try await work.wait(for: pause) }
     }
 
-    /// Schedules one pod. If its volumes are not bound yet, binding runs in `bindings`, because it
-    /// can be slow.
+    /// Schedules one pod. If the pod's volumes are not bound yet, binding can be slow and therefore
+    /// runs as a task in the group `bindings`.
     private func schedule(_ pod: Pod, _ bindings: inout DiscardingTaskGroup) async {
         guard let cycle = cycles[pod.spec.schedulerName] else {
-            // A pod for another scheduler has replaced the one that was queued.
+            // The queued pod has been replaced by a pod that uses another scheduler.
             return state.value.queue.remove(pod.namespacedName)
         }
         var info: PodInfo
@@ -374,7 +374,7 @@ package final class SchedulerProcess: Sendable {
                 ["err": error.message, "pod": name])
             state.value.metrics.attempted(by: pod.spec.schedulerName, .error)
             state.value.cache.removePod(name)
-            // Another scheduler may have bound the pod, and then it still counts on that node.
+            // Another scheduler may have bound the pod. In that case, the pod must still be counted on its node.
             if let known = pods.get(name), known.spec.nodeName != nil {
                 state.value.cache.setPod(known)
             }

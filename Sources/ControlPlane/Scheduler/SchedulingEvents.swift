@@ -4,8 +4,8 @@ import Simulation
 
 /// Records scheduling results as `events.k8s.io` Events.
 ///
-/// Repeats for an unchanged object become a series on the first Event. The series is written when
-/// it begins, and again when it has been quiet for a while:
+/// If an Event repeats for an unchanged object, the repeats are recorded in the first Event's `series`. The
+/// series is written when it begins, and again when there has been no repeat for a while:
 /// ```
 ///   FailedScheduling, resourceVersion 7  ─▶ a new Event
 ///   the same                             ─▶ its series: count 2
@@ -79,7 +79,7 @@ final class SchedulingEvents: Sendable {
         outbox.send(.new(event))
     }
 
-    /// Writes what is recorded, in order, until the task is cancelled.
+    /// Writes the queued Events in order, until the task is cancelled.
     func run() async {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { [self] in
@@ -94,7 +94,7 @@ final class SchedulingEvents: Sendable {
         }
     }
 
-    /// Ends the series that have been quiet and writes their final counts.
+    /// Ends each series that has had no recent repeat, and writes its final count.
     private func finish() {
         let now = client.simulation.now
         let over = series.value.filter { $0.value.last.duration(to: now) >= Self.quietTime }

@@ -1,4 +1,4 @@
-/// One row of the table: what is measured, and how.
+/// A benchmark: one row of the results table, and the closure that measures it.
 package struct Benchmark: Sendable {
     package var name: String
     /// The target value, or an empty string if there is none.

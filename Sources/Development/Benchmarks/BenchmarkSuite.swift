@@ -1,7 +1,7 @@
-/// All rows of `make bench`, in one run.
+/// Runs all benchmarks of `make bench`.
 package enum BenchmarkSuite {
-    /// The benchmarks that need no labs. The first runs in a fresh process, so that the memory it
-    /// reports is that of one cluster.
+    /// The benchmarks that need no labs. The first benchmark runs while the process is still fresh,
+    /// so that it reports the memory of a single cluster.
     package static let benchmarks: [Benchmark] =
         [
             ClusterBenchmarks.start, ClusterBenchmarks.thousandPods, ClusterBenchmarks.history,
@@ -12,10 +12,10 @@ package enum BenchmarkSuite {
             ClusterBenchmarks.thousandNodes
         ]
 
-    /// Measures those of `benchmarks` whose name contains `part`, and gives each line of a Markdown
-    /// table to `show` as soon as it is known.
+    /// Runs the benchmarks whose name contains `part`, and passes each line of the Markdown results
+    /// table to `show` as soon as the line is ready.
     ///
-    /// - Throws: What a benchmark throws.
+    /// - Throws: Any error that a benchmark throws.
     package static func run(
         _ benchmarks: [Benchmark], containing part: String = "", show: (String) -> Void
     ) throws {

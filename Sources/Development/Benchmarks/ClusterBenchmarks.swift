@@ -5,7 +5,7 @@ import Simulation
 
 /// Benchmarks of one cluster in this process.
 enum ClusterBenchmarks {
-    /// From nothing to a prompt with three Ready nodes and kube-system Running.
+    /// Measures the time from start-up to a prompt, with three nodes Ready and the pods of kube-system Running.
     static let start = Benchmark("start to prompt", aim: "80 ms") {
         func boot() throws -> Cluster {
             let cluster = try Cluster(simulation: Simulation(seed: 1))
@@ -19,17 +19,17 @@ enum ClusterBenchmarks {
         return Measurement(median: time, note: "resident after the first: \(memory)")
     }
 
-    /// A node has a block of 64 addresses for its pods, so a thousand pods need this many.
+    /// Each node has 64 pod addresses, so a thousand pods need this many worker nodes.
     private static let workers = 20
 
-    /// From the first create to the last of a thousand pods Running.
+    /// Measures the time from the first create request until all 1,000 pods are Running.
     static let thousandPods = Benchmark("1000 pods from create to Running", aim: "1 s") {
         let time = try start(pods: 1000)
         return Measurement(
             median: time, note: "one run, \(workers) workers, memory \(ProcessMemory.readable)")
     }
 
-    /// The sizes differ by a factor of 8, so linear growth gives a ratio of 8.
+    /// Compares 1,600 pods with 200 pods. If the cost grows linearly, the ratio of the times is 8.
     static let deployment = Benchmark("a Deployment of 1,600 pods with a Service") {
         let (small, large) = try (
             deploy(200, on: boot(nodes: 1 + workers)), deploy(1600, on: boot(nodes: 1 + workers))
@@ -87,7 +87,7 @@ enum ClusterBenchmarks {
         }
     }
 
-    /// What it costs to record the history that `why` reads.
+    /// Measures the cost of recording the history that the `why` command reads.
     static let history = Benchmark("200 pods with their causes recorded", aim: "1.05 times") {
         // The first run of a pair changes the heap for the second, so the order alternates.
         let pairs = try (0..<21).map { index in
@@ -129,7 +129,7 @@ enum ClusterBenchmarks {
         return pod
     }
 
-    /// A GET of a pod by a component: network, authentication, authorization, storage.
+    /// Measures a component's GET of a pod, including the network, authentication, authorization and storage.
     static let get = Benchmark("GET of a pod in process") {
         let cluster = try Cluster(simulation: Simulation(seed: 1))
         try cluster.boot()
@@ -147,7 +147,7 @@ enum ClusterBenchmarks {
             median: time / count, note: "with the cluster's own work going on in virtual time")
     }
 
-    /// A sleep and its wake-up: one timer, one trip through the run queue.
+    /// Measures one sleep and wake-up, which takes one timer and one pass through the run queue.
     static let event = Benchmark("one event of the simulation") {
         let simulation = Simulation(seed: 1)
         let count = 200_000

@@ -3,7 +3,7 @@ import EtcdGRPC
 import RealEtcd
 import Simulation
 
-/// Benchmarks of etcd over gRPC. One client measures both our etcd and Debian's, on this machine.
+/// Benchmarks of etcd over gRPC. The same client measures Kubarium's etcd and Debian's etcd on this machine.
 enum EtcdBenchmarks {
     static let all: [Benchmark] = Server.allCases.flatMap { server in
         [puts(server), range(server), watchers(server)]
@@ -65,14 +65,14 @@ enum EtcdBenchmarks {
                 addresses: ports.map { try EtcdAddress("https://127.0.0.1:\($0)") },
                 credentials: keys.credentials())
             return try withExtendedLifetime(holder) {
-                // A new group elects its leader first.
+                // Wait until the new etcd cluster has elected a leader.
                 try simulation.run { _ = try await etcd.range(RangeRequest(.key(Key("/")))) }
                 return try body(simulation, etcd)
             }
         }
     }
 
-    /// Puts from one client in sequence, then from 32 clients at once.
+    /// Measures sequential puts from one client, then concurrent puts from 32 clients.
     private static func puts(_ server: Server) -> Benchmark {
         row("put", server) { simulation, etcd in
             let value = BytesPayload(Array(repeating: 120, count: 1024))

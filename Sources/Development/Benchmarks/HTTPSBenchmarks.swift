@@ -13,7 +13,7 @@ enum HTTPSBenchmarks {
     private static let maps = "/api/v1/namespaces/default/configmaps"
     private static let pods = "/api/v1/namespaces/default/pods"
 
-    /// One client that sends its next request as soon as it has a response.
+    /// Measures GET requests from one client, which sends each request as soon as it has the previous response.
     static let get = Benchmark("GET of a pod over HTTPS keep-alive", aim: "1.03 ms (970/s)") {
         try ServedCluster.with { served in
             try oneAfterAnother(served, requests) { _ in .init(path: served.pod) }
@@ -69,7 +69,7 @@ enum HTTPSBenchmarks {
         }
     }
 
-    /// From the first change to the last event at the last watcher.
+    /// Measures the time from the first change until every watcher has received the last event.
     static let watch = Benchmark("100 watchers times 1,000 events over HTTPS") {
         let watchers = 100
         let events = 1000
@@ -119,8 +119,8 @@ enum HTTPSBenchmarks {
             note: "p99 \(times[count * 99 / 100].readable), \(rate(count, whole)), one client")
     }
 
-    /// Measures the total time per request with many clients. `request` gets the client's and the
-    /// request's number.
+    /// Measures the total time per request with many clients. `request` receives the client number
+    /// and the request number.
     private static func sideBySide(
         _ served: ServedCluster, _ count: Int,
         _ request: @escaping @Sendable (Int, Int) -> KeepAliveClient.Request

@@ -6,7 +6,7 @@ import PKI
 
 /// A client with one keep-alive connection: HTTP/1.1 over TLS, one request at a time.
 ///
-/// It does as little as a client can, so that what is measured is the server.
+/// The client does as little work as possible, so that a benchmark measures the server.
 final class KeepAliveClient: Sendable {
     struct Request: Sendable {
         var method: HTTPMethod = .GET
@@ -21,7 +21,7 @@ final class KeepAliveClient: Sendable {
 
     /// Connects to `port` of the loopback.
     ///
-    /// - Throws: What TLS or the socket throws.
+    /// - Throws: A TLS error or a socket error.
     init(port: Int, authorityPEM: String, identity: Identity, group: any EventLoopGroup) throws {
         var settings = TLSConfiguration.makeClientConfiguration()
         settings.trustRoots = .certificates(

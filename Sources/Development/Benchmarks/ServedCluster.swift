@@ -6,14 +6,14 @@ import NIOPosix
 import PKI
 import Simulation
 
-/// A booted cluster behind the gateway, driven by a thread of its own, as `kubarium serve` has it.
+/// A booted cluster behind the gateway. A separate thread drives the cluster, as in `kubarium serve`.
 final class ServedCluster: Sendable {
     private let listener: GatewayListener
     private let authority: String
     private let admin: Identity
     /// All clients share a thread, so that the server has the other core.
     private let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-    /// The path of a pod that is there from the beginning.
+    /// The path of a pod that exists as soon as the cluster has booted.
     let pod: String
 
     private init(_ cluster: Cluster, _ listener: GatewayListener, _ admin: Identity) {
@@ -25,9 +25,9 @@ final class ServedCluster: Sendable {
 
     /// Runs `body` while a cluster is served.
     ///
-    /// - Throws: What a boot, a socket or `body` throws.
+    /// - Throws: Any error from booting the cluster, from a socket or from `body`.
     static func with<Result>(_ body: (ServedCluster) throws -> Result) throws -> Result {
-        // TLS clients judge certificates by their own clock.
+        // TLS clients check a certificate's validity against their own clock.
         let simulation = Simulation(
             seed: 1, start: RealTimeDriver.wallClock.advanced(by: .minutes(-2)),
             hasRealSecrets: true)
@@ -59,7 +59,7 @@ final class ServedCluster: Sendable {
 
     /// Opens a new connection as the administrator.
     ///
-    /// - Throws: What TLS or the socket throws.
+    /// - Throws: A TLS error or a socket error.
     func connect() throws -> KeepAliveClient {
         try KeepAliveClient(
             port: listener.port, authorityPEM: authority, identity: admin, group: group)

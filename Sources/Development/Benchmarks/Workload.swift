@@ -7,11 +7,11 @@ import Simulation
 ///
 /// `make bench` times each workload at two sizes. `GrowthTests` counts the objects that components examine.
 struct Workload: Sendable {
-    /// What `size` counts: `pods under a NetworkPolicy`.
+    /// Names what `size` counts, such as `pods under a NetworkPolicy`.
     let name: String
     /// The larger of the two sizes that `make bench` uses.
     var size = 800
-    /// Returns when the cluster has done all that was asked of it.
+    /// Runs the workload, and returns when the cluster has finished the requested work.
     let run: @Sendable (KubeClient, _ size: Int) async throws -> Void
 
     static let all = [
@@ -79,7 +79,7 @@ struct Workload: Sendable {
         _ = try await client.value(
             "POST", "/apis/scheduling.k8s.io/v1/priorityclasses",
             body: ["metadata": ["name": "high"], "value": 1])
-        // The first Deployment takes all of this resource that the workers have.
+        // The first Deployment uses up this resource on all workers.
         let slots: Value = ["example.com/slot": Value(count: size / workers)]
         for node in try await client.list(Node.self).items {
             try await client.patch(
@@ -197,7 +197,7 @@ struct Workload: Sendable {
 
     private static let workers = 10
 
-    /// Runs on a new cluster; returns the real time, and how many objects the components looked at.
+    /// Runs the workload on a new cluster. Returns the real time taken and the count of objects examined by components.
     func cost(size: Int) throws -> (time: Duration, examined: Int) {
         let cluster = try Cluster(
             simulation: Simulation(seed: 1), topology: Topology(nodeCount: 1 + Self.workers))
@@ -209,7 +209,7 @@ struct Workload: Sendable {
         return (time, cluster.simulation.examined - before)
     }
 
-    /// The sizes differ by a factor of 8, so linear growth gives a ratio of 8.
+    /// Times the workload at two sizes that differ by a factor of 8. If the cost grows linearly, the ratio is 8.
     var benchmark: Benchmark {
         Benchmark("growth: \(size) \(name)", aim: "8 times") {
             let (small, large) = try (cost(size: size / 8).time, cost(size: size).time)
@@ -225,7 +225,7 @@ private func labels(_ name: String) -> Value { ["app": .string(name), "team": "s
 
 private func selector(_ name: String) -> Value { ["matchLabels": labels(name)] }
 
-/// `spec` has further fields of its pods.
+/// `spec` holds additional fields for the Deployment's pods.
 private func deployment(_ name: String, _ replicas: Int, spec: Value = [:], resources: Value = [:])
     -> Deployment
 {

@@ -3,11 +3,11 @@ package import Session
 import Simulation
 import Transcript
 
-/// The result of a `JumpScript`, without the details that may differ when no pass is skipped.
+/// The result of a `JumpScript`. It omits details that may differ when the simulation skips passes of periodic loops.
 package struct JumpOutcome: Codable {
     /// The objects, the alerts, and what programs have printed.
     private let lines: [String]
-    /// Whether the cluster was steady during the jump.
+    /// Whether any loop pass was skipped, which means that the cluster was steady during the jump.
     package let hasSkipped: Bool
 
     private static let kinds =
@@ -17,12 +17,12 @@ package struct JumpOutcome: Codable {
         "for pod in $(kubectl get pods -o name); do kubectl logs --timestamps $pod; done",
         "cat /tmp/jump.log", "kubectl top pods", "curl -sm1 localhost:30090/api/v1/alerts",
     ]
-    /// Lines with these markers are ignored: they contain a revision, or are logged for a probe.
+    /// Lines with these markers are ignored, because such lines contain a revision or log a probe request.
     private static let ignoredMarkers = [
         "resourceVersion:", "kube-probe/", "Received request from",
     ]
 
-    /// Types `script` at a new terminal of `session`. Unless `skips`, every pass of every loop runs.
+    /// Types `script` at a new terminal of `session`. If `skips` is false, no loop pass is skipped.
     package init(of script: JumpScript, in session: LearnerSession, skips: Bool) {
         let console = SessionConsole(session)
         func type(_ line: String) -> [String] {
@@ -36,7 +36,7 @@ package struct JumpOutcome: Codable {
         hasSkipped = session.simulation.skippedPasses > skippedBefore
     }
 
-    /// Whether the API server has answered the final queries. After some faults it cannot.
+    /// Whether the API server answered the queries after the script. Some faults prevent the server from answering.
     package var hasObjects: Bool { lines.contains("  kind: Lease") }
 
     /// The first line that differs from `slow`, with the lines before it; nil if there is none.

@@ -4,7 +4,7 @@ import Simulation
 package struct JumpScript {
     package private(set) var lines: [String] = []
     private var random: SeededGenerator
-    /// The length of the jump. Unit: seconds.
+    /// The length of the jump, in seconds.
     private let span: Int
 
     package init(seed: UInt64) {
@@ -23,13 +23,13 @@ package struct JumpScript {
         case autoscaler, burst, alert, lease, etcdLease, nodeFailure, leaderFailure, brokenRules
     }
 
-    /// A random period, with each order of magnitude equally likely. Unit: seconds.
+    /// Returns a random period in seconds. Each order of magnitude is equally likely.
     private mutating func period(from least: Int = 2) -> Int {
         let base = min(least << Int.random(in: 0...10, using: &random), span / 2)
         return base + Int.random(in: 0...base, using: &random)
     }
 
-    /// A time in the second half of the jump, when the cluster may have been steady. Unit: seconds.
+    /// Returns a time in seconds within the second half of the jump. By then, the cluster may be steady.
     private mutating func lateTime() -> Int {
         Int.random(in: span / 2...span - 100, using: &random)
     }

@@ -7,7 +7,7 @@ package import Session
 import Simulation
 import Tutor
 
-/// The initial cluster that a few consecutive seeds share.
+/// The initial cluster, which is shared by a few consecutive seeds.
 package struct JumpStage {
     /// The number of seeds that share a stage, because building one takes longer than a short jump.
     package static let seedsPerStage: UInt64 = 5
@@ -15,10 +15,10 @@ package struct JumpStage {
     /// The name of the lab, the drill or the profile.
     package let name: String
     package let session: LearnerSession
-    /// Nil for a new cluster.
+    /// The lab's session, or nil if the stage is a new cluster.
     private let labSession: LabSession?
 
-    /// Labs from this number on are races, which stop the clock.
+    /// Labs with this number or higher are races, which stop the clock.
     private static let firstRace = 43
 
     package init(seed: UInt64, _ library: LabLibrary) throws {
@@ -41,7 +41,7 @@ package struct JumpStage {
             lab = try library.lab(of: catalog.choose(criteria, after: DrillHistory()), in: catalog)
             name = "the drill \(fault.name)"
         default:
-            // 16 is coprime to 43, so the seeds cycle through all labs.
+            // Multiply by 16, which is coprime to `firstRace`, so that the seeds cycle through all non-race labs.
             lab = try library.lab("\(Int(number / 4) * 16 % Self.firstRace)")
             name = "the end of lab \(lab.name)"
         }

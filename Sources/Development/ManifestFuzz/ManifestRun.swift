@@ -13,8 +13,8 @@ package struct ManifestRun: Sendable {
 
     package init() {}
 
-    /// Runs `count` steps as the owner of `certificateChain`, lets the cluster run for
-    /// `afterwards`, then checks that its components are alive.
+    /// Runs `count` steps as the owner of `certificateChain`. Then lets the cluster run for the duration `afterwards`,
+    /// and checks that its components are alive.
     ///
     /// `note` is called before each step, so after a crash the last step noted is the cause.
     package mutating func run(
@@ -51,7 +51,7 @@ package struct ManifestRun: Sendable {
         complaints += endless.value.map(\.description)
     }
 
-    /// The steps of a seed as lines, for a person who looks into them.
+    /// Returns a seed's steps as readable lines, for debugging.
     package static func script(seed: UInt64, count: Int) -> [String] {
         var fuzz = ManifestFuzz(seed: seed)
         return (0..<count).map { _ in fuzz.next().description }
@@ -80,6 +80,6 @@ package struct ManifestRun: Sendable {
         }
     }
 
-    /// More than the longest interval in which a part of the cluster renews its lease.
+    /// This timeout exceeds the longest lease renewal interval of any component.
     private static let renewalTimeout = Duration.minutes(1)
 }

@@ -88,7 +88,7 @@ extension OddValues {
         }
     }
 
-    /// Terms that often exclude each other.
+    /// Generates affinity terms, which often contradict each other.
     private mutating func affinity() -> Value {
         let term: Value = [
             "topologyKey": "kubernetes.io/hostname",

@@ -9,12 +9,12 @@ struct OddValues {
 
     mutating func int(_ bound: Int) -> Int { .random(in: 0..<bound, using: &generator) }
 
-    /// True once in `count` times.
+    /// Returns true with a probability of 1 in `count`.
     mutating func once(in count: Int) -> Bool { int(count) == 0 }
 
     mutating func pick<Item>(_ items: [Item]) -> Item { items[int(items.count)] }
 
-    /// Sets a member of `object` once in `count` times.
+    /// Sets a member of `object` with a probability of 1 in `count`.
     mutating func sometimes(
         _ count: Int, _ object: inout Value, _ name: String, _ value: (inout Self) -> Value
     ) {
@@ -77,7 +77,7 @@ struct OddValues {
         ])
     }
 
-    /// A node of the cluster, or one that it does not have.
+    /// Returns a node name, which may or may not exist in the cluster.
     mutating func node() -> Value {
         pick(["server4-master", "server5-node1", "server6-node2", "server5-node1", "nowhere"])
     }

@@ -29,7 +29,7 @@ extension OddValues {
         var spec = workload()
         sometimes(4, &spec, "revisionHistoryLimit") { $0.count() }
         sometimes(8, &spec, "paused") { _ in true }
-        // Must be longer than `minReadySeconds`.
+        // `progressDeadlineSeconds` must exceed `minReadySeconds`, so set it only if `minReadySeconds` is unset.
         if spec["minReadySeconds"] == nil {
             sometimes(4, &spec, "progressDeadlineSeconds") { $0.seconds(from: 1) }
         }

@@ -1,11 +1,11 @@
-/// What the clients saw: each operation, when it was called, and when and how it came back.
+/// The operations as the clients saw them, each with its call time, return time and result.
 struct History {
     struct Operation {
         var register: Int
-        /// What was written, or read; 0 is the value before all writes.
+        /// The value that was written or read. A register holds 0 before the first write.
         var value: Int
         var isWrite: Bool
-        /// When the operation was called. Unit: simulation steps, each of which has one event.
+        /// The simulation step at which the operation was called. Each step has one event.
         var called: Int
         /// The step at which the operation returned; nil if the client never got a response.
         var returned: Int?

@@ -2,8 +2,8 @@ import Raft
 
 /// Checks Raft's invariants after every step, and reports the one that was violated.
 ///
-/// It knows more than any member: every leader there was, every entry that was ever written or
-/// applied. Each check costs only what the step changed.
+/// The checker records every leader, and every entry that was ever written or applied. Each check
+/// examines only what the step changed.
 struct InvariantChecker<Command: RaftCommand & Equatable> {
     private var leaders: [Term: NodeID] = [:]
     /// For each entry that was ever written, its content and the term of the previous entry.
@@ -32,7 +32,7 @@ struct InvariantChecker<Command: RaftCommand & Equatable> {
         if violation == nil { violation = message }
     }
 
-    /// Election Safety, and Leader Completeness when a leader is new (Raft figure 3).
+    /// Checks Election Safety, and for a new leader also Leader Completeness (Raft figure 3).
     mutating func look(at node: RaftNode<Command>) {
         guard node.role == .leader, leaders[node.term] != node.id else { return }
         if let other = leaders[node.term] {
@@ -53,8 +53,8 @@ struct InvariantChecker<Command: RaftCommand & Equatable> {
         }
     }
 
-    /// Log Matching: by induction it is enough that the same position always has the same content
-    /// and the same predecessor.
+    /// Checks Log Matching. By induction, it is enough to check that each log position always has
+    /// the same content and the same predecessor.
     mutating func wrote(_ entries: [Entry<Command>], after previous: Term, by id: NodeID) {
         var previous = previous
         for entry in entries {
@@ -67,7 +67,7 @@ struct InvariantChecker<Command: RaftCommand & Equatable> {
         }
     }
 
-    /// State Machine Safety.
+    /// Checks State Machine Safety.
     mutating func applied(
         _ entry: Entry<Command>, fingerprint: UInt64, by id: NodeID
     ) {

@@ -33,7 +33,7 @@ struct LinearizabilityChecker {
 
     private func successors(of place: Place) -> [Place] {
         var candidates: [Int] = []
-        // An operation can come next only if it was called before any remaining one returned.
+        // An operation can come next only if it was called before every remaining operation returned.
         var earliestEnd = Int.max
         for offset in 0..<128 where place.first + offset < operations.count {
             if place.done >> UInt128(offset) & 1 == 1 { continue }

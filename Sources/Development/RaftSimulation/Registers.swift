@@ -2,14 +2,14 @@ import Raft
 
 /// A simulated client's command: write a value to a register.
 struct RegisterCommand: RaftCommand, Hashable {
-    /// Unique; it is also the value, so that a read tells which write it saw.
+    /// The operation's unique ID. The ID is also the written value, so that a read shows which write it saw.
     var operation: Int
     var register: Int
 
     var byteCount: Int { 16 }
 }
 
-/// The state machine: a few registers, and a fingerprint of all that ever happened to them.
+/// The state machine: a few registers, and a fingerprint of their entire history.
 struct Registers: Hashable {
     private(set) var values: [Int]
     private(set) var fingerprint: UInt64 = 0xcbf2_9ce4_8422_2325

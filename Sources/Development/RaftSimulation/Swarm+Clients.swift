@@ -8,7 +8,7 @@ extension Swarm {
         let operation = operations
         let register = random(0...(plan.registers - 1))
         let isWrite = chance(percent: 50)
-        // A removed member may not know of its removal; clients avoid it in the calm phase.
+        // A removed member may not know that it was removed, so clients avoid removed members in the calm phase.
         let group = isCalm ? newestLeader?.membership : nil
         let up = nodes.filter { node in
             members[node]?.node?.membership.contains(node) == true

@@ -116,7 +116,7 @@ extension Swarm {
         for id in leader.membership.everyone {
             guard let member = members[id], let node = member.node else { continue }
             if node.term != leader.term { return "\(id) is in term \(node.term)" }
-            // The last messages may still be on their way.
+            // Tolerate a small lag, because the last messages may still be in flight.
             if leader.log.commitIndex - member.appliedIndex > 5 {
                 return "\(id) is at \(member.appliedIndex) of \(leader.log.lastIndex)"
             }

@@ -15,8 +15,8 @@ extension Swarm {
 
     /// Crashes a member after it has written entries, but before it has sent them.
     ///
-    /// Returns whether the member was crashed. Figure 8 starts with a leader whose entry is only on
-    /// its own disk.
+    /// Returns whether the member was crashed. The Raft paper's figure 8 starts with a leader whose
+    /// entry is only on its own disk.
     mutating func diesUnheard(_ id: NodeID, with ready: Ready<RegisterCommand>) -> Bool {
         guard !isCalm, plan.sabotage == .oldTermCommit, !ready.entries.isEmpty,
             members[id]?.node?.role == .leader, chance(percent: 50)
@@ -31,11 +31,11 @@ extension Swarm {
         guard !isCalm else { return }
         switch plan.sabotage {
         case .forgottenVote where ready.messages.contains(where: \.isVote):
-            // Another candidate may ask in the same term.
+            // Restart quickly, because another candidate may ask for a vote in the same term.
             crash(id)
             events.plan(.restart(id), at: now + random(1...20))
         case .oldTermCommit where !ready.committed.isEmpty && members[id]?.node?.role == .leader:
-            // The leader's own entry comes after the one that it has just committed.
+            // In the log, the leader's own entry comes after the entry that the leader has just committed.
             guard chance(percent: 50) else { return }
             crash(id)
             events.plan(.restart(id), at: now + random(2000...4000))

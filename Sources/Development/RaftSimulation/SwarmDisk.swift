@@ -5,7 +5,7 @@ import Raft
 /// A power cut during a write keeps only a prefix of its records. A torn record fails its checksum
 /// and counts as missing.
 struct SwarmDisk {
-    /// One write, in the order of its records.
+    /// One disk write, with its records in order.
     struct Write {
         var hardState: HardState?
         var snapshot: Image?
@@ -31,7 +31,7 @@ struct SwarmDisk {
 
     private(set) var contents: Contents
     private(set) var pending: Write?
-    /// The durable contents of a disk that lies about its flushes. They lag a few writes behind.
+    /// What survives a crash if the disk reports flushes too early. This copy lags a few writes behind `contents`.
     private var flushed: Contents
     private var writes = 0
 

@@ -2,7 +2,7 @@ import Raft
 
 /// One member in the simulation: a `RaftNode`, its disk, its state machine and pending requests.
 ///
-/// It drives the node as a real driver must: write, then send, then apply.
+/// The member calls the node in the order that a real driver must follow: write, then send, then apply.
 struct SwarmMember {
     let id: NodeID
     var disk: SwarmDisk
@@ -16,9 +16,9 @@ struct SwarmMember {
     var ready: Ready<RegisterCommand>?
     /// The states from received snapshots, kept until Raft installs them.
     var arrived: [Position: SwarmDisk.Image] = [:]
-    /// Writes that wait to be applied here.
+    /// The clients' writes that this member has not applied yet.
     var writers: Set<Int> = []
-    /// Reads that have their index, and wait for it to be applied.
+    /// Read requests that have received their read index and are waiting until that index is applied.
     var readers: [(operation: Int, index: LogIndex)] = []
     var clock = TickClock()
 
@@ -60,7 +60,7 @@ struct SwarmMember {
         readers = []
     }
 
-    /// What has to be on the disk before the rest of `ready` is done.
+    /// Returns the data that must be written to disk before the rest of `ready` is processed.
     func write(for ready: Ready<RegisterCommand>) -> SwarmDisk.Write {
         SwarmDisk.Write(
             hardState: ready.hardState, snapshot: ready.snapshot.flatMap { arrived[$0.position] },

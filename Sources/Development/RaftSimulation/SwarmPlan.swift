@@ -4,25 +4,25 @@ import Simulation
 /// The parameters of a run, drawn from its seed so that each seed tries a different mix of faults.
 package struct SwarmPlan: Sendable {
     var founders: Int
-    /// The number of members including later joiners, which are numbered after the founders.
+    /// The total number of members, including those that join later. Joiners are numbered after the founders.
     var nodes: Int
-    /// The share of messages that are dropped or duplicated. Unit: percent.
+    /// The percentage of messages that are dropped or duplicated.
     var dropPercent: Int
     var duplicatePercent: Int
-    /// The latency between members, and the latency of one message in twenty. Unit: milliseconds.
+    /// A message's usual latency and the slow latency (one message in twenty), both in milliseconds.
     var latencyMilliseconds: Int
     var slowMilliseconds: Int
-    /// The longest time that a disk write takes. Unit: milliseconds.
+    /// The longest time that a disk write takes, in milliseconds.
     var diskMilliseconds: Int
-    /// The longest time between two faults. Unit: milliseconds.
+    /// The longest time between two faults, in milliseconds.
     var faultMilliseconds: Int
-    /// How much log a member keeps before it takes a snapshot. Unit: entries.
+    /// How many log entries a member keeps before it takes a snapshot.
     var logEntries: Int
-    /// The enabled faults. Each seed enables only some, so that those occur more often.
+    /// The enabled faults. Each seed enables only a few kinds of fault, so that each kind occurs more often.
     var faults: [Fault]
     var clients: Int
     var registers: Int
-    /// The length of the phase with faults, and of the following phase without. Unit: milliseconds.
+    /// The lengths in milliseconds of the phase with faults, and of the fault-free phase that follows.
     package var stormMilliseconds = 8000
     package var calmMilliseconds = 6000
     var settings = RaftSettings()
@@ -48,7 +48,7 @@ package struct SwarmPlan: Sendable {
         settings.snapshotRetryTicks = 10
         self.sabotage = sabotage
         if sabotage == nil { return }
-        // Use enough members and clients, so that the bug shows often.
+        // Use enough members and clients to trigger the bug often.
         founders = max(founders, 3)
         nodes = max(nodes, founders)
         clients = 4
@@ -99,16 +99,16 @@ enum Fault: CaseIterable {
 
 /// A deliberate bug around a correct `RaftNode`, used to test the checkers.
 ///
-/// Only the last needs a switch in Raft itself. The others are ways in which a driver, a disk or a
-/// network can break Raft's assumptions.
+/// Only the last case needs a switch in Raft itself. In the other cases, the driver, the disk or
+/// the network breaks Raft's assumptions.
 package enum Sabotage: String, CaseIterable, Sendable {
     /// A candidate hears each vote a second time, as if from another voter.
     case doubleVote
     /// The disk says that a write is safe before it is.
     case lostFlush
-    /// A leader answers reads from what it has, without asking whether it still leads.
+    /// A leader serves reads from its local state, without confirming that it is still the leader.
     case staleRead
-    /// A member that starts again remembers its term, and not whom it voted for.
+    /// A restarted member remembers its term, but forgets its vote.
     case forgottenVote
     /// A leader treats an entry of an earlier term as committed once a majority has it.
     ///

@@ -5,10 +5,10 @@ package struct SwarmReport: Sendable {
     package var violation: String?
     /// The number of simulated events.
     package var steps: Int
-    /// How many requests of clients were answered.
+    /// The number of client requests that were answered.
     package var operations: Int
 
-    /// One line, from which a failure can be replayed.
+    /// A one-line summary with the information needed to replay a failure.
     package var line: String {
         guard let violation else { return "seed \(seed): \(steps) steps, \(operations) answers" }
         return "seed \(seed): \(violation); replay: kubarium-dev soak --seed \(seed)"

@@ -1,6 +1,6 @@
 package import Foundation
 
-/// A program of this machine, run to its end.
+/// Runs a program on this machine, and waits for it to exit.
 package struct CommandLine {
     package var output: String
     package var code: Int32

@@ -4,7 +4,7 @@ import NIOCore
 import NIOPosix
 import Platform
 
-/// A real etcd cluster of this machine: Debian's etcd-server.
+/// A real etcd cluster that runs on this machine, using Debian's etcd-server.
 package final class EtcdProcesses {
     package static let isInstalled = CommandLine.has("etcd") && CommandLine.has("etcdctl")
 
@@ -73,8 +73,8 @@ package final class EtcdProcesses {
 
     /// Suspends a member until `resume`, to simulate a busy machine or a slow disk.
     ///
-    /// Returns when all its threads have stopped. On a busy machine a thread runs on for a moment after the
-    /// signal. If it took a request then, etcd's own limit of seven seconds would end that request.
+    /// Returns when all of the member's threads have stopped. On a busy machine, a thread keeps running briefly after
+    /// the signal. A request accepted in that time would fail with etcd's own seven-second timeout.
     package func pause(_ index: Int) {
         let process = members[index].processIdentifier
         kill(process, SIGSTOP)

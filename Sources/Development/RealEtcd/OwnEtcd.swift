@@ -16,7 +16,7 @@ package final class OwnEtcd {
 
     package var port: Int { ports[0] }
 
-    /// Starts `count` members, each in a folder of `dataDirectory`. Several members first elect a leader.
+    /// Starts `count` members, each in a subfolder of `dataDirectory`. If `count` > 1, they first elect a leader.
     package init(
         _ keys: EtcdKeys, members count: Int = 1, dataDirectory: String? = nil,
         quotaBytes: Int64 = Etcd.Defaults.quotaBytes

@@ -8,8 +8,8 @@ package struct FuzzRun: Sendable {
     /// The invalid responses, each with the number of its case.
     package private(set) var complaints: [String] = []
 
-    /// Errors that upstream also answers with 500: patches that do not fit the schema, a read at a
-    /// non-numeric version, and malformed delete options. In JSON and in protobuf.
+    /// Errors for which upstream also returns 500, in both JSON and protobuf: patches that do not
+    /// fit the schema, a read at a non-numeric version, and malformed delete options.
     private static let blamedOnServer = [
         "failed to create typed patch object", "The order in patch list:",
         " does not contain declared merge key: ", "unknown patch type: ",

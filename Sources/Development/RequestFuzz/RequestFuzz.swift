@@ -5,7 +5,7 @@ import Simulation
 /// Generates malformed requests, the same ones for the same seed.
 ///
 /// Each begins as a valid request and is mutated a few times: bytes are changed, removed,
-/// duplicated or nested. So most of them get past the first check, which random bytes would not.
+/// duplicated or nested. Unlike random bytes, most of these requests pass the server's first check.
 package struct RequestFuzz {
     private var generator: SeededGenerator
     private let bodies: [Body]
@@ -47,7 +47,7 @@ package struct RequestFuzz {
         var bytes = body.bytes
         for _ in 0..<int(5) { spoil(&bytes) }
         request.body = .bytes(bytes)
-        // Sometimes the bytes are not what the header says.
+        // Sometimes send a content type that does not match the body.
         let type = int(12) == 0 ? bodies[int(bodies.count)].contentType : body.contentType
         request.headers["Content-Type"] = int(30) == 0 ? spoiled(type) : type
         return request

@@ -15,7 +15,7 @@ enum Samples {
     private static let registration = "/apis/admissionregistration.k8s.io/v1"
     private static let policies = registration + "/validatingadmissionpolicies"
     private static let bindings = registration + "/validatingadmissionpolicybindings"
-    /// The object that patches are about. It is created by one of the bodies.
+    /// The object that the patches target. One of the sample bodies creates it.
     private static let target = deployments + "/d"
 
     private static let pod = """

@@ -82,7 +82,7 @@ extension CommandBenchmarks {
 
     private static func prefix(ofLab number: Int) -> String { String(format: "%02d-", number) }
 
-    /// Returns the lines of the lab's first route that finishes the lab with typed commands alone.
+    /// Returns the lines of the first route that finishes lab `number` using only typed commands.
     private static func route(ofLab number: Int) throws -> String {
         let folder = "Tests/LabsTests/routes/"
         let names = try FileManager.default.contentsOfDirectory(atPath: folder)

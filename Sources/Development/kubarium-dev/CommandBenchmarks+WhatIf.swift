@@ -21,7 +21,7 @@ extension CommandBenchmarks {
         return [growth]
     }
 
-    /// A Service and its Deployment of two pods. They have no finding, so `what-if` exits with 0.
+    /// Returns a Service and its two-pod Deployment. They cause no finding, so `what-if` exits with 0.
     private static func application(_ number: Int) -> String {
         """
         ---

@@ -8,7 +8,7 @@ struct CommandBenchmarks {
         let description: String
     }
 
-    /// The program that users get, which `make bench` builds beside this one.
+    /// The path of the released program, which `make bench` builds in the same folder as `kubarium-dev`.
     private let program = Bundle.main.bundleURL.appendingPathComponent("kubarium-server")
 
     var all: [Benchmark] {
@@ -26,7 +26,7 @@ struct CommandBenchmarks {
         return jumps + sessions + [loop, verify, search, hunts] + judging + whatIf
     }
 
-    /// What one order costs in a search that plays one order at a time, in forked copies.
+    /// Measures the time per event order in a race search, which plays each order in a forked process.
     private var search: Benchmark {
         Benchmark("search: one order of a race", aim: "5 ms") {
             let all = try Benchmark("", runs: 3, note: "") {
@@ -38,9 +38,9 @@ struct CommandBenchmarks {
         }
     }
 
-    /// `make bench` runs in the repository's folder.
+    /// The puzzle's path, relative to the repository's folder, in which `make bench` runs.
     private static let puzzle = "Scripts/compare/race.yaml"
-    /// How many orders that puzzle allows.
+    /// The number of event orders that `puzzle` allows.
     private static let orders = 500
 
     private var sessions: [Benchmark] {
@@ -67,7 +67,7 @@ struct CommandBenchmarks {
         }
     }
 
-    /// Runs `body` with a new folder, and removes that afterwards.
+    /// Runs `body` with a new folder, and removes the folder afterwards.
     func withFolder<Result>(_ body: (URL) throws -> Result) throws -> Result {
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent(
             "kubarium-bench-\(UUID().uuidString)")
@@ -78,7 +78,7 @@ struct CommandBenchmarks {
 
     /// Runs `program` and returns its output; `state` is its state folder.
     ///
-    /// - Throws: Unless it exits with 0.
+    /// - Throws: If the program exits with a non-zero code.
     @discardableResult
     func run(_ arguments: [String], input: String = "", state: URL? = nil) throws -> Data {
         let process = Process()

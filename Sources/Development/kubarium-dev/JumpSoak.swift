@@ -5,12 +5,12 @@ import Labs
 import Migration
 import Phrases
 
-/// Compares clock jumps with and without skipping. Each stage runs in its own process, which forks
-/// for each seed and mode.
+/// Compares the results of clock jumps with and without skipping loop passes. Each `JumpStage` runs
+/// in its own process, which forks for each seed and mode.
 struct JumpSoak {
     private struct Tally: Codable {
         var reports: [String] = []
-        /// The seeds whose cluster became steady.
+        /// The number of seeds whose cluster became steady.
         var steady = 0
     }
 

@@ -7,16 +7,16 @@ import Simulation
 
 /// Sends unusual manifests from many seeds to forks of one booted cluster, one process per seed.
 ///
-/// A seed fails if its process crashes, takes too long or too much memory, or leaves the cluster
-/// unhealthy. Its manifests are printed, and `--seed` repeats it in this process, step by step.
+/// A seed fails if its process crashes, uses too much time or memory, or leaves the cluster unhealthy. The manifests of
+/// a failed seed are printed, and `--seed` repeats the seed step by step in this process.
 struct ManifestSoak {
     /// Whether seeds run in this process, and each step is printed before it is taken.
     let printsSteps: Bool
 
     private static let steps = 40
     private static let afterwards = Duration.minutes(3)
-    /// The processor time limit for each seed. The heaviest seeds, in which a Job constantly
-    /// replaces failing pods, need half of it on a slow machine. Unit: seconds.
+    /// The processor time limit for each seed, in seconds. The heaviest seeds, in which a Job
+    /// constantly replaces failing pods, need half of this time on a slow machine.
     private static let secondsMax = 300
 
     /// Returns whether every seed left the cluster healthy.

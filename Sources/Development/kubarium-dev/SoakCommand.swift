@@ -5,8 +5,8 @@ import RaftSimulation
 import RequestFuzz
 import Simulation
 
-/// Searches for seeds with which Raft violates an invariant, a request breaks the API server,
-/// manifests break a cluster, or a jump changes a result.
+/// Searches for seeds that cause a failure: Raft violates an invariant, a request breaks the API
+/// server, manifests break a cluster, or a clock jump changes a result.
 struct SoakCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "soak",

@@ -4,15 +4,15 @@ package import Simulation
 /// The result of reconciling one object.
 package enum ReconcileResult: Sendable {
     case done
-    /// Reconcile again after this time, for a deadline that causes no event.
+    /// Reconcile again after this time. Use this for a deadline, because no event reports that a deadline has passed.
     case requeue(after: Duration)
-    /// Reconcile again after the controller's `pollPeriod`. The outcome says whether a steady cluster may skip that.
+    /// Reconcile again after `pollPeriod`. The outcome says whether a steady cluster may skip the poll.
     case poll(Routine.Outcome)
 }
 
-/// Brings the actual state in line with one object's desired state; called until they match.
+/// Brings the actual state in line with one object's desired state. It runs repeatedly until the states match.
 ///
-/// It gets a name, not an object, so it always acts on the state at the time of the call.
+/// A reconciler gets a name, not an object, so it always acts on the state at the time of the call.
 package protocol Reconciler: Sendable {
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult
 }
@@ -52,8 +52,8 @@ package struct Controller: Sendable {
 
     /// Works until the task is cancelled, except while `standby` is on.
     ///
-    /// With `--v=4` all controllers log their syncs with the same messages; upstream, each has its
-    /// own.
+    /// With `--v=4`, all controllers log their syncs with the same messages. In upstream, each controller has its own
+    /// messages.
     package func run(unless standby: Standby? = nil) async {
         let subject: @Sendable (NamespacedName) -> History.Subject = { [kind] in .init(kind, $0) }
         RaceActor.current?.showQueue { [queue] in queue.dueNames.map(subject) }
@@ -73,7 +73,7 @@ package struct Controller: Sendable {
         }
     }
 
-    /// Marks `name` as done after `pause`. Until then the queue merges its new events into one.
+    /// Marks `name` as done after `pause`. Until then, the queue merges new events for `name` into one.
     private func finish(_ name: NamespacedName, after pause: Duration?) {
         guard let pause else { return queue.done(name) }
         simulation.spawn("pause of \(self.name)") {

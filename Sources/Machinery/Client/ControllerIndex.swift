@@ -1,7 +1,7 @@
 package import API
 import Encoding
 
-/// An informer's objects grouped by the uid of their controller. Lists are in the order of names.
+/// An informer's objects grouped by the uid of their controller. Each group is sorted by name.
 package struct ControllerIndex<Kind: APIObject>: Sendable {
     private let groups: IndexGroups
     private let orphansByLabel: LabelIndex<Kind>
@@ -37,7 +37,7 @@ package struct ControllerIndex<Kind: APIObject>: Sendable {
         groups.table[key(owner.metadata.namespace, owner.metadata.uid)].count
     }
 
-    /// As `owned`, together with the orphans that `selector` selects.
+    /// Like `owned`, but also includes the orphans that `selector` matches.
     package func claimable(by owner: some APIObject, selector: LabelSelector) -> [Kind] {
         let own = owned(by: owner)
         let namespace = owner.metadata.namespace

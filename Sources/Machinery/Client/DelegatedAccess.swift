@@ -19,7 +19,7 @@ package struct DelegatedAccess: Sendable {
             self.groups = groups
         }
 
-        /// The user of a request without credentials, where that is allowed.
+        /// The user for a request without credentials, if the server allows such requests.
         package static let anonymous = User(
             name: "system:anonymous", groups: ["system:unauthenticated"])
     }

@@ -13,7 +13,7 @@ import Simulation
 /// ```
 /// Upstream: kubernetes client-go/tools/record/events_cache.go EventCorrelator.
 struct EventCorrelator {
-    /// What happened to which object; `message` is empty for combined Events.
+    /// Identifies an occurrence by its object and what happened. `message` is empty for combined Events.
     struct Key: Hashable, Sendable {
         /// Kind, name and uid.
         var object: String
@@ -40,7 +40,7 @@ struct EventCorrelator {
         var message: String
         /// The number of occurrences, including dropped ones.
         var count: Int
-        /// When it happened first.
+        /// The time of the first occurrence.
         var first: SimulatedInstant
     }
 

@@ -3,7 +3,7 @@ package import Simulation
 
 /// Helpers shared by all writers of Events.
 extension Event {
-    /// The object that an Event is about, as it was then.
+    /// A reference to the object that an Event is about, at the object's current version.
     package static func reference<Kind: APIObject>(to object: Kind) -> Value {
         let metadata = object.metadata
         // Use the schema's field order, so that the API server need not rebuild the object.
@@ -18,7 +18,7 @@ extension Event {
         return reference
     }
 
-    /// The namespace of the Event: the object's, or `default` for a cluster-scoped object.
+    /// The namespace of the Event. This is the object's namespace, or `default` for a cluster-scoped object.
     package static func namespace(of reference: Value) -> String {
         reference["namespace"].string ?? "default"
     }

@@ -47,7 +47,7 @@ package final class EventRecorder: Sendable {
     ) {
         if RaceActor.current?.hasEnded == true { return }
         client.simulation.history.found("\(reason): \(message)")
-        // The correlator counts every Event, even one that is not written.
+        // Even an Event that is not written changes the correlator's counts.
         client.simulation.noteChange()
         let now = client.simulation.now
         let key = EventCorrelator.Key(
@@ -61,7 +61,7 @@ package final class EventRecorder: Sendable {
                 observation: observation, reference: reference, timestamp: CivilTime(now).rfc3339))
     }
 
-    /// Lets `run` return once everything is written; nothing more can be recorded.
+    /// Stops accepting Events, so that `run` returns once all recorded Events are written.
     func finish() { outbox.finish() }
 
     /// Writes what is recorded, in order, until the task is cancelled.
@@ -69,7 +69,7 @@ package final class EventRecorder: Sendable {
         while let pending = try? await outbox.next() { await write(pending) }
     }
 
-    /// A failed write is dropped, as upstream drops it: Events are best effort.
+    /// Writes one Event. As in upstream, the Event is dropped if the write fails, because Events are best effort.
     private func write(_ pending: Pending) async {
         let observation = pending.observation
         let namespace = Event.namespace(of: pending.reference)

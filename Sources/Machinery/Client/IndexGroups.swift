@@ -30,7 +30,7 @@ final class IndexGroups: Sendable {
 
     let store: ObjectStore
     private let filled: Confined<Table>
-    /// Nil after the first read, which registers this closure with the store.
+    /// The closure that maintains the groups. The first read registers it with the store and sets this property to nil.
     private let update: Confined<Update?>
 
     init(_ store: ObjectStore, update: @escaping Update) {

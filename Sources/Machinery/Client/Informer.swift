@@ -3,11 +3,10 @@ import Simulation
 
 /// A local cache of all objects of a kind, kept up to date by a reflector.
 ///
-/// Reading costs nothing and never waits; what is read may be a moment old. All informers of a
-/// component share the objects' trees with the API server: nothing is copied.
+/// A read is free and never waits, but its result may be slightly out of date. All informers of a component share the
+/// objects' trees with the API server: nothing is copied.
 ///
-/// A node's heartbeat updates an informer's cache but calls no handler, so that an idle
-/// cluster can skip it.
+/// A node's heartbeat updates an informer's cache but calls no handler, so that an idle cluster can skip heartbeats.
 package final class Informer<Kind: APIObject>: Sendable {
     /// One change to the cache.
     package enum Change: Sendable {
@@ -31,7 +30,7 @@ package final class Informer<Kind: APIObject>: Sendable {
         /// The resourceVersion of the last list.
         var listVersion = ""
         var listHandlers: [@Sendable (String) -> Void] = []
-        /// Whether a change makes the component act, and not only update other caches.
+        /// Whether a change makes the component act, instead of only updating other caches.
         var causesWork = false
     }
     let store: ObjectStore
@@ -68,9 +67,9 @@ package final class Informer<Kind: APIObject>: Sendable {
         for object in list() { handler(.added(object)) }
     }
 
-    /// Adds a handler that gets the resourceVersion of each list, once the cache has its objects.
+    /// Adds a handler that gets the resourceVersion of each list, once the listed objects are in the cache.
     ///
-    /// If a list has been read already, the handler gets the version of the last one at once.
+    /// If a list has been read already, the handler is called at once with the latest list's version.
     package func onList(_ handler: @escaping @Sendable (_ resourceVersion: String) -> Void) {
         state.value.listHandlers.append(handler)
         if hasSynced { handler(state.value.listVersion) }
@@ -81,7 +80,7 @@ package final class Informer<Kind: APIObject>: Sendable {
         await reflector.run(hasHandlers: { [self] in state.value.causesWork }) { [self] delta in
             switch delta {
             case .replace(let objects, let version): replace(objects, at: version)
-            // A bookmark arrives only in a race, where it replaces the relist of an expired watch.
+            // A bookmark arrives only in a race. It stands for the relist that follows an expired watch.
             case .event(.bookmark, let object): noteList(at: object.metadata.resourceVersion)
             case .event(.deleted, let object): remove(object)
             case .event(_, let object): put(object)
@@ -129,7 +128,7 @@ package final class Informer<Kind: APIObject>: Sendable {
         for handler in state.value.listHandlers { handler(version) }
     }
 
-    /// Compiled separately for the kinds that change most: generic code takes several times as long.
+    /// Specialized for the kinds that change most often, because generic code is several times slower.
     @_specialize(where Kind == Pod) @_specialize(where Kind == Node)
     @_specialize(where Kind == EndpointSlice)
     private func put(_ object: Kind) {

@@ -61,8 +61,8 @@ package enum Klog {
         try? await output.sink.write(text + "\n")
     }
 
-    /// Logs `message` as an error, at any `--v`, if the API server has denied authentication or
-    /// authorization. Other failures are logged only if `--v` is at least 2.
+    /// Logs a failure. If the API server denied authentication or authorization, `message` is logged as an error at any
+    /// `--v`. Other failures are logged only if `--v` is at least 2.
     package static func failure(
         _ status: Status, _ source: String, _ message: String,
         _ fields: @autoclosure () -> KeyValuePairs<String, any CustomStringConvertible>
@@ -84,6 +84,6 @@ package enum Klog {
 }
 
 extension Status {
-    /// Whether the API server does not know the caller, or its authorizer denies the request.
+    /// Whether the API server could not authenticate the caller, or its authorizer denied the request.
     var isDenial: Bool { code == 401 || code == 403 && message.hasPart(" cannot ") }
 }

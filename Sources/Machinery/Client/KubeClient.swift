@@ -51,7 +51,7 @@ package struct KubeClient: Sendable {
         return Kind(try await value("POST", path, body: object.value))
     }
 
-    /// Replaces the object; `.conflict` if its resourceVersion is not the newest.
+    /// Replaces the object. Throws `.conflict` if the object's resourceVersion is outdated.
     @discardableResult
     package func update<Kind: APIObject>(
         _ object: Kind, subresource: String = ""
@@ -84,7 +84,7 @@ package struct KubeClient: Sendable {
             "DELETE", path(of: Kind.self, namespace: namespace, name: name), body: options)
     }
 
-    /// Opens a watch from `resourceVersion` on.
+    /// Opens a watch that starts at `resourceVersion`.
     package func watch<Kind: APIObject>(
         _: Kind.Type, namespace: String = "", labelSelector: String = "",
         fieldSelector: String = "", resourceVersion: String
@@ -115,7 +115,7 @@ package struct KubeClient: Sendable {
             of: request(method, path, query: query, body: body, contentType: contentType))
     }
 
-    /// Sends a request that ``request(_:_:query:body:contentType:)`` has made.
+    /// Sends a request built by ``request(_:_:query:body:contentType:)``.
     package func value(of request: APIRequest) async throws(Status) -> Value {
         let response = try await send(request)
         guard case .value(let value) = response.body else {
@@ -175,7 +175,7 @@ package struct KubeClient: Sendable {
         return response
     }
 
-    /// `/api/v1/namespaces/default/pods/web` or `/apis/apps/v1/deployments`.
+    /// Returns a path such as `/api/v1/namespaces/default/pods/web` or `/apis/apps/v1/deployments`.
     package func path<Kind: APIObject>(
         of _: Kind.Type, namespace: String = "", name: String = ""
     ) -> String {

@@ -2,7 +2,7 @@ package import API
 import Encoding
 import Simulation
 
-/// Finds the objects that match a selector, scanning only those with its rarest label.
+/// Finds the objects that match a selector. It scans only the objects that have the selector's rarest label.
 package struct LabelIndex<Kind: APIObject>: Sendable {
     private let groups: IndexGroups
     private let isIncluded: @Sendable (Kind) -> Bool
@@ -26,7 +26,7 @@ package struct LabelIndex<Kind: APIObject>: Sendable {
         }
     }
 
-    /// The matching objects, sorted by name. Without `matchLabels`, scans the whole namespace.
+    /// The matching objects, sorted by name. If the selector has no `matchLabels`, scans the whole namespace.
     @_specialize(where Kind == Pod)
     package func selected(by selector: LabelSelector, in namespace: String) -> [Kind] {
         let store = groups.store
@@ -41,7 +41,7 @@ package struct LabelIndex<Kind: APIObject>: Sendable {
     }
 }
 
-/// `default/app=web` for each of `labels`.
+/// Returns an index key, such as `default/app=web`, for each of `labels`.
 func labelKeys(_ labels: Value?, in namespace: String) -> [String] {
     labels.object?.map { String(joining: [namespace, "/", $0.name, "=", $0.value.string ?? ""]) }
         ?? []

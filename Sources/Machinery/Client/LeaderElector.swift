@@ -10,8 +10,8 @@ import Simulation
 ///    └───┘ after 2 to 4.4 s               └───┘ every 5 s ──resign()──▶ resigned
 /// ```
 /// **Invariants**
-/// 1. Expiry is measured on this process's own clock, from when it saw the Lease change: hosts'
-///    clocks differ, and `renewTime` is only informational.
+/// 1. Expiry is measured on this process's own clock, starting when the process saw the Lease change. Hosts' clocks
+///    differ, and `renewTime` is only informational.
 /// 2. A leader that cannot renew stops before another candidate may take over.
 ///
 /// Cancelling `run` acts as a crash: the Lease stays, and other candidates wait until it expires.
@@ -49,11 +49,11 @@ package final class LeaderElector: Sendable {
         /// The Lease as it was last seen or written.
         var lease: Lease?
         var changed: SimulatedInstant
-        /// When a candidate has last begun to read the Lease.
+        /// When the candidate last started to read the Lease.
         var lastAttempt = SimulatedInstant.distantPast
-        /// On a candidate, a lower bound for the time of the holder's latest renewal.
+        /// A lower bound on the time of the holder's last renewal, as far as this candidate knows.
         var renewedAfter = SimulatedInstant.distantPast
-        /// When leadership ends unless the renewal in progress succeeds; nil between renewals.
+        /// The time at which leadership ends if the current renewal has not succeeded; nil between renewals.
         var deadline: SimulatedInstant?
         var isResigning = false
     }
@@ -88,7 +88,7 @@ package final class LeaderElector: Sendable {
 
     package var isLeader: Bool { state.value.lease?.spec.holderIdentity == identity }
 
-    /// Whether this candidate has read the Lease, and is not its holder.
+    /// Whether this candidate has read the Lease but does not hold it.
     package var isFollower: Bool { state.value.lease != nil && !isLeader }
 
     /// Ends `run` gracefully.
@@ -97,7 +97,7 @@ package final class LeaderElector: Sendable {
         changes.wakeAll()
     }
 
-    /// Waits for the Lease, then works until it is lost or `resign` is called; nil if cancelled.
+    /// Acquires the Lease, then runs `work` until the Lease is lost or `resign` is called. Returns nil if cancelled.
     package func run(_ work: @escaping @Sendable () async -> Void) async -> Ending? {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { [events] in await events.run() }
@@ -172,7 +172,7 @@ package final class LeaderElector: Sendable {
                 let lastChange = state.value.changed
                 isHeld = await tryToHold()
                 if state.value.changed != lastChange { state.value.renewedAfter = lastAttempt }
-                // If the holder has not renewed the Lease since the cluster's last change, it may have stopped.
+                // If the holder has not renewed the Lease since the cluster's last change, the holder may be down.
                 return simulation.hasChanged(since: state.value.renewedAfter)
                     ? .repeatsUntil(expiry) : .repeats
             }
@@ -181,8 +181,8 @@ package final class LeaderElector: Sendable {
                 try await attempts.awaitPass()
                 continue
             }
-            // The API server has not answered yet. These pauses decide the first leader, so stored
-            // proofs depend on them.
+            // The API server has not answered yet. These pauses decide which candidate leads first, so stored proofs
+            // depend on their lengths.
             try await simulation.sleep(
                 for: Defaults.retryPeriod * (1 + random.double(in: 0..<Defaults.retryJitter)))
         }
@@ -226,7 +226,7 @@ package final class LeaderElector: Sendable {
         return true
     }
 
-    /// The leader can renew without reading the Lease first, unless another client changed it.
+    /// Renews the Lease without reading it first. This fails if another client has changed the Lease.
     private func renewAsSeen() async -> Bool {
         guard isLeader, !isOver, let lease = state.value.lease else { return false }
         do throws(Status) { try await write(lease) } catch {

@@ -4,7 +4,7 @@ import Simulation
 
 /// The objects of an informer: found by name in constant time, and listed in the order of their names.
 ///
-/// It holds value trees of any kind, because generic code would take several times as long.
+/// The store holds untyped value trees, because a generic version would be several times slower.
 ///
 /// Upstream: client-go tools/cache/thread_safe_store.go.
 final class ObjectStore: Sendable {
@@ -12,7 +12,7 @@ final class ObjectStore: Sendable {
     typealias Indexer = (CacheEntry, _ old: Value?, _ new: Value?) -> Void
 
     private struct State {
-        /// Shape: by namespace, then by name.
+        /// The entries, keyed by namespace and then by name.
         var byName = NameTable<NameTable<CacheEntry>>()
         var ordered = OrderedObjects()
         var indexers: [Indexer] = []
@@ -63,13 +63,13 @@ final class ObjectStore: Sendable {
         return true
     }
 
-    /// Calls `indexer` for the objects that are there, and for each later change.
+    /// Calls `indexer` for each existing object, and then for each later change.
     func add(_ indexer: @escaping Indexer) {
         state.value.indexers.append(indexer)
         for entry in ordered.entries { indexer(entry, nil, entry.value) }
     }
 
-    /// The objects of `entries`, counted as work of the cluster and of the running reconcile.
+    /// Returns the objects of `entries`, and adds their number to `Simulation.examined` and to the `ReconcileCost`.
     @_specialize(where Kind == Pod) @_specialize(where Kind == Node)
     func list<Kind: APIObject>(_ entries: ArraySlice<CacheEntry>) -> [Kind] {
         if entries.isEmpty { return [] }

@@ -1,8 +1,8 @@
 import API
 import Encoding
 
-/// The entry for one object in an informer. Indexes share the entry, so an update that keeps the
-/// object's keys changes no index.
+/// The entry for one object in an informer. All indexes share this entry, so an update changes an index only if the
+/// object's keys change.
 final class CacheEntry {
     let name: NamespacedName
     var value: Value
@@ -15,7 +15,7 @@ final class CacheEntry {
 
 /// Entries in the order of namespace and name, so that a list need not sort.
 ///
-/// An insertion or a removal moves one word for each later entry.
+/// An insertion or a removal moves one machine word for each later entry.
 struct OrderedObjects {
     private(set) var entries: [CacheEntry] = []
 

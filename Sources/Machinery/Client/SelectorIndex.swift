@@ -3,8 +3,8 @@ import Simulation
 
 /// Finds the objects whose selectors select a given object, such as the Services of a pod.
 ///
-/// Each is stored under one of the labels that its selector requires, the rarest at that time. A
-/// selector without `matchLabels` is stored under its namespace, and tried for each object there.
+/// Each selector is indexed under the label in its `matchLabels` that currently has the fewest entries. A selector
+/// without `matchLabels` is indexed under its namespace, and is tested against every object in that namespace.
 package struct SelectorIndex<Kind: APIObject>: Sendable {
     private let groups: IndexGroups
     private let selector: @Sendable (Kind) -> LabelSelector?

@@ -20,7 +20,7 @@ package struct SharedInformers: Sendable {
         members = Confined(client.simulation, [])
     }
 
-    /// Adds an informer for the objects that the arguments select. Order: before `run`.
+    /// Adds an informer for the objects that the arguments select. Call this before `run`.
     package func make<Kind>(
         namespace: String = "", labelSelector: String = "", fieldSelector: String = ""
     ) -> Informer<Kind> {

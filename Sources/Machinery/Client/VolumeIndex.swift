@@ -9,7 +9,7 @@ package struct VolumeIndex: Sendable {
         byClaim = InformerIndex(volumes) { $0.claim?.description ?? "" }
     }
 
-    /// The volumes that name one of `claims`, and then those that name no claim.
+    /// Returns the volumes that refer to one of `claims`, followed by the volumes that refer to no claim.
     package func candidates(for claims: [PersistentVolumeClaim]) -> [PersistentVolume] {
         claims.flatMap { byClaim[$0.namespacedName.description] } + byClaim[""]
     }

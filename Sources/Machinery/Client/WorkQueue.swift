@@ -4,16 +4,16 @@ package import Simulation
 ///
 /// **Invariants**
 /// 1. A name is being processed by at most one worker at a time.
-/// 2. A name added while it is processed is processed once more afterwards.
+/// 2. If a name is added while a worker has it, the name is processed once more afterwards.
 /// 3. A name added several times before it is taken is processed once.
 ///
 /// Upstream: kubernetes client-go/util/workqueue.
 package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
     private struct State {
-        /// A slice, whose first name is removed without moving the others.
+        /// A slice, so that the first name can be removed without moving the others.
         var waiting: ArraySlice<Name> = []
-        /// All names that need processing, now or after their worker is done. Each keeps the cause
-        /// of its first `add`.
+        /// All names that need processing, now or after their worker is done. Each name keeps the cause of its first
+        /// `add`.
         var dirty: [Name: Cause?] = [:]
         var processing: [Name: Cause?] = [:]
         var failures: [Name: Int] = [:]
@@ -78,14 +78,14 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
 
     package var count: Int { state.value.waiting.count }
 
-    /// The names that a worker will take: those that wait now, and those that were added again
-    /// while a worker has them.
+    /// The names that a worker will take. These are the waiting names, and the names that were added again while in
+    /// progress.
     package var dueNames: [Name] {
         let again = state.value.processing.keys.filter { state.value.dirty[$0] != nil }
         return state.value.waiting + again.sorted { "\($0)" < "\($1)" }
     }
 
-    /// The names that a worker has taken, and then those that wait.
+    /// The names in progress, followed by the waiting names.
     package var unfinishedNames: [Name] {
         state.value.processing.keys.sorted { "\($0)" < "\($1)" } + state.value.waiting
     }
@@ -103,7 +103,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
         return name
     }
 
-    /// Like ``next()``, but an actor waits for its move, and a replaced worker waits for `standby`.
+    /// Like ``next()``, but an actor waits for its move, and a replaced worker waits until `standby` is off.
     ///
     /// - Parameters:
     ///   - standby: The switch that stops the worker.
@@ -120,7 +120,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
         return name
     }
 
-    /// Why `name`, which is being processed, was added.
+    /// The cause for which `name` was added. `name` must be in progress.
     package func cause(of name: Name) -> Cause? { state.value.processing[name] ?? nil }
 
     package func done(_ name: Name) {

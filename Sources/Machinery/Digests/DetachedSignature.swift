@@ -4,7 +4,7 @@ import Encoding
 /// Signs a text with a shared secret: a JSON Web Signature (RFC 7515) with HMAC-SHA-256. The
 /// payload is left out, since the verifier already has it.
 package enum DetachedSignature {
-    /// `header..signature`; the header names the secret by `keyID`.
+    /// Returns `header..signature`. The header identifies the secret by `keyID`.
     package static func make(of payload: [UInt8], keyID: String, secret: [UInt8]) -> String {
         let header = Base64.encodeURL(Array(#"{"alg":"HS256","kid":"\#(keyID)"}"#.utf8))
         let signed = Array("\(header).\(Base64.encodeURL(payload))".utf8)

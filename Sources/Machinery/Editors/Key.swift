@@ -27,13 +27,13 @@ package enum Key: Hashable, Sendable {
             return .backspace
         case 0..<32:
             bytes.removeFirst()
-            // Ctrl-A to Ctrl-Z are 1 to 26. The other codes are named by symbols, such as Ctrl-].
+            // Ctrl-A to Ctrl-Z are 1 to 26. The other codes are Ctrl plus a symbol, such as Ctrl-].
             return .control(Character(Unicode.Scalar(first + (first < 27 && first > 0 ? 96 : 64))))
         default: return takeCharacter(from: &bytes, isWhole: isWhole)
         }
     }
 
-    /// The keys of a text from a pipe or a register, in which Esc begins no sequence.
+    /// Converts text from a pipe or a register to keys. In such text, Esc never starts an escape sequence.
     package static func all(in text: String) -> [Key] {
         text.compactMap { character in
             var bytes = [character.asciiValue ?? 0]
@@ -41,7 +41,7 @@ package enum Key: Hashable, Sendable {
         }
     }
 
-    /// Nil for a key that writes no character.
+    /// The character that the key types; nil if it types none.
     package var character: Character? {
         if case .character(let character) = self { character } else { nil }
     }
@@ -94,7 +94,7 @@ package enum Key: Hashable, Sendable {
         let name = String(decoding: bytes[1...end], as: UTF8.self)
         if name == "[200~" { return takePaste(from: &bytes, isWhole: isWhole) }
         bytes.removeSubrange(...end)
-        // An unknown key does nothing, as Esc does.
+        // Treat an unknown key as Esc, which does nothing.
         return sequences[name] ?? .escape
     }
 }

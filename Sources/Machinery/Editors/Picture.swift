@@ -51,7 +51,7 @@ extension Sequence<Character> {
 }
 
 extension String {
-    /// How many columns of a screen it takes.
+    /// The width in screen columns.
     var width: Int { reduce(0) { $0 + $1.columns } }
 
     /// Truncated to `columns` screen columns, and padded with spaces if `isFilled`.

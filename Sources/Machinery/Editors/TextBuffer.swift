@@ -15,7 +15,7 @@ package struct Position: Comparable, Sendable {
 
 /// A text being edited: its lines, the cursor, and the earlier states for undo.
 ///
-/// The buffer always has at least one line. If all lines of a file end in CR LF, saving keeps that.
+/// The buffer always has at least one line. If all lines of a file end in CR LF, saving keeps those line endings.
 package struct TextBuffer {
     package typealias Line = [Character]
 
@@ -34,11 +34,11 @@ package struct TextBuffer {
     private var later = [State]()
     private var lastVersion = 0
     private var savedVersion = 0
-    /// Whether the next change belongs to the same step of undo as the last.
+    /// Whether the next change belongs to the same undo step as the previous change.
     private var isInStep = false
     package var cursor = Position(0, 0)
     package var isFromWindows: Bool
-    /// Whether saving would change bytes that are not UTF-8.
+    /// Whether the file has invalid UTF-8 bytes, which saving would change.
     package let isLossy: Bool
 
     package init(_ contents: [UInt8]) {
@@ -61,7 +61,7 @@ package struct TextBuffer {
     package var line: Line { state.lines[cursor.row] }
     package var isModified: Bool { state.version != savedVersion }
     var isEmpty: Bool { state.isEmpty }
-    /// Changes with every change of the text.
+    /// A number that changes whenever the text is edited.
     var version: Int { state.version }
 
     /// The text as it is saved. The last line always ends with a newline.
@@ -73,7 +73,7 @@ package struct TextBuffer {
 
     // MARK: - Changing
 
-    /// Lets the next change begin a new step of undo.
+    /// Makes the next change start a new undo step.
     package mutating func endStep() { isInStep = false }
 
     package mutating func replace(rows: Range<Int>, with new: [Line]) {

@@ -1,13 +1,13 @@
 /// Finds the position of an error in base64 text, which the API server reports.
 extension Base64 {
-    /// Where base64 went wrong: the offset of the first byte that does not fit.
+    /// An error in base64 text, with the offset of the first invalid byte.
     package struct Corruption: Error, Hashable {
         package var offset: Int
         /// `illegal base64 data at input byte 3`
         package var description: String { "illegal base64 data at input byte \(offset)" }
     }
 
-    /// The bytes, or where `text` goes wrong.
+    /// Returns the decoded bytes, or the position of the first error in `text`.
     ///
     /// Upstream: Go encoding/base64 Decode
     package static func decoded(_ text: String) -> Result<[UInt8], Corruption> {

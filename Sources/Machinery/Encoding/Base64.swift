@@ -2,15 +2,15 @@ import FoundationEssentials
 
 /// Base64 in the two alphabets of RFC 4648: standard for Secrets, URL-safe for tokens.
 ///
-/// Foundation encodes. The decoder imitates Go's, because the simulated programs must accept what
-/// the real ones accept, and report the same offset for an error.
+/// Encoding uses Foundation. Decoding imitates Go's decoder, because the simulated programs must accept the same input
+/// as the real programs, and report the same offset for an error.
 package enum Base64 {
     /// The standard alphabet, with padding.
     package static func encode(_ bytes: [UInt8]) -> String {
         Data(bytes).base64EncodedString()
     }
 
-    /// Nil if `text` is not base64 with padding; line breaks are skipped, as Go's decoder does.
+    /// Decodes padded base64; nil if `text` is invalid. Skips line breaks, as Go's decoder does.
     package static func decode(_ text: String) -> [UInt8]? {
         guard case .success(let bytes) = decoded(text) else { return nil }
         return bytes
@@ -22,7 +22,7 @@ package enum Base64 {
         return String(decoding: digits.map(urlSafe), as: UTF8.self)
     }
 
-    /// Nil if `text` is not of the URL-safe alphabet, or is padded.
+    /// Decodes `text`; nil if it has padding or characters outside the URL-safe alphabet.
     package static func decodeURL(_ text: Substring) -> [UInt8]? {
         guard !text.utf8.contains(where: { "+/=\r\n".utf8.contains($0) }) else { return nil }
         var standard = text.utf8.map(standard)

@@ -1,6 +1,6 @@
 extension RandomAccessCollection {
-    /// Binary search for the first element that satisfies the predicate; all such elements must be
-    /// at the end.
+    /// Uses binary search to find the first element that satisfies the predicate. All later elements must satisfy it
+    /// too.
     @inlinable
     package func partitioningIndex(where belongsInSecondPart: (Element) -> Bool) -> Index {
         var low = startIndex

@@ -1,4 +1,4 @@
-/// Reads and writes text as Go's `strconv` does, whose wording is in many upstream messages.
+/// Reads and writes text as Go's `strconv` does. Many upstream messages contain that package's wording.
 package enum GoText {
     /// Why a text is not a number.
     package struct NumberError: Error {

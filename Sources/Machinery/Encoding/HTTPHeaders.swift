@@ -1,4 +1,4 @@
-/// Header fields in the order in which they were sent; names compare without case.
+/// Header fields in the order in which they were sent. Names are case-insensitive.
 package struct HTTPHeaders: Sendable {
     package private(set) var fields: [(name: String, value: String)] = []
 
@@ -6,7 +6,7 @@ package struct HTTPHeaders: Sendable {
         self.fields = fields.map { (name: $0.0, value: $0.1) }
     }
 
-    /// The first value of `name`; assigning replaces all of them, nil removes them.
+    /// The first value of `name`. Assigning replaces all values of that name, and assigning nil removes them.
     package subscript(name: String) -> String? {
         get {
             for index in fields.indices where Self.areSame(fields[index].name, name) {

@@ -1,13 +1,13 @@
 /// One step of the shortest edit script between two lists of lines, as `diff` finds it.
 ///
-/// Source: Myers, An O(ND) Difference Algorithm and Its Variations. Texts that differ in more than
-/// `distanceMax` lines count as replaced as a whole, except for their common prefix and suffix.
+/// Source: Myers, An O(ND) Difference Algorithm and Its Variations. If two texts differ in more than `distanceMax`
+/// lines, everything between their common prefix and suffix is treated as replaced.
 package enum LineChange: Sendable {
     case same, removed, added
 
     private static let distanceMax = 2000
 
-    /// One change for each line of `old` and `new`; a run of changes has its removals first.
+    /// Returns one change for each line of `old` and `new`. In a run of changes, the removals come first.
     package static func script<Line: Equatable>(from old: [Line], to new: [Line]) -> [LineChange] {
         let start = zip(old, new).prefix { $0 == $1 }.count
         let end = zip(old.dropFirst(start).reversed(), new.dropFirst(start).reversed()).prefix {

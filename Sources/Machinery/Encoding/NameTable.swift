@@ -5,10 +5,10 @@
 ///
 /// **Invariants**
 /// 1. The number of slots is zero or a power of two, and at most three quarters are taken.
-/// 2. No slot is empty between the one that a name's hash selects and the one that holds the name.
+/// 2. There is no empty slot between the slot that a name's hash selects and the slot that holds the name.
 @usableFromInline
 package struct NameTable<Value> {
-    /// An empty slot has the hash 0. Optional slots would copy the value at each read of a name.
+    /// Hash 0 marks an empty slot. With `Slot?`, reading a name would also copy its value.
     @usableFromInline struct Slot {
         /// The hash of `name`, which is never 0.
         @usableFromInline var hash = 0
@@ -26,7 +26,7 @@ package struct NameTable<Value> {
 
     @inlinable package var count: Int { taken }
     @inlinable package var isEmpty: Bool { taken == 0 }
-    /// Order: unspecified, but the same as that of `values`.
+    /// The names in an unspecified order, which matches the order of `values`.
     @inlinable package var names: [String] { slots.compactMap { $0.hash == 0 ? nil : $0.name } }
     @inlinable package var values: [Value] { slots.compactMap { $0.value } }
 
@@ -69,7 +69,7 @@ package struct NameTable<Value> {
         return nil
     }
 
-    /// `place` is the slot of the name, whose value was taken out; nil for a new name.
+    /// Stores or removes a value. `place` is the name's slot, whose old value was moved out; nil for a new name.
     @inlinable mutating func put(_ value: Value?, _ name: String, at place: Int?) {
         if let place {
             if let value { slots[place].value = value } else { empty(place) }

@@ -1,5 +1,6 @@
 extension Array {
-    /// Computes each key once and sorts the positions, because comparing large elements would copy two each time.
+    /// Sorts by `key`, which is computed once for each element. The method sorts positions instead of elements, because
+    /// each comparison would otherwise copy two possibly large elements.
     @inlinable
     package func sorted<Key>(on key: (Element) -> Key, by isBefore: (Key, Key) -> Bool) -> [Element]
     {

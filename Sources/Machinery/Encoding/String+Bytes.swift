@@ -16,7 +16,7 @@ extension String {
         withBytes { own in other.withBytes(own.precedes) }
     }
 
-    /// The position in `range` for which `name` returns these bytes. The names must differ.
+    /// The position in `range` for which the closure `name` returns an identical string. The names must be distinct.
     @inlinable package func position(in range: Range<Int>, of name: (Int) -> String) -> Int? {
         for position in range where name(position)._isIdentical(to: self) { return position }
         return withBytes { own in

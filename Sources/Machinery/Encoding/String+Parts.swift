@@ -1,12 +1,12 @@
 extension String {
-    /// The text without `suffix`, if it ends with that.
+    /// The text without `suffix` at its end. A text that does not end with `suffix` is unchanged.
     package func droppingSuffix(_ suffix: String) -> String {
         hasSuffix(suffix) ? String(dropLast(suffix.count)) : self
     }
 
-    /// The parts between `separator`s, or each code point if it is empty.
+    /// The parts between occurrences of `separator`. If `separator` is empty, each code point is one part.
     ///
-    /// It compares bytes: to Swift CR LF is one `Character`, in which `split` finds no `"\n"`.
+    /// This compares bytes. Swift treats CR LF as one `Character`, so `split` would not find its `"\n"`.
     package func parts(between separator: String, omittingEmpty: Bool = false) -> [String] {
         guard let first = separator.utf8.first else { return unicodeScalars.map(String.init) }
         let rest = Array(separator.utf8.dropFirst())

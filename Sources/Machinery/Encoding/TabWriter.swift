@@ -1,10 +1,10 @@
 /// Aligns text in columns by its tabs.
 ///
-/// A cell is text ended by a tab; a column is a run of adjacent lines that all have a cell at that
-/// index, and is as wide as its widest cell plus `padding`. What follows a line's last tab belongs
-/// to no column.
+/// A cell is text that ends with a tab. A column consists of the cells at one index in adjacent lines. A line without a
+/// cell at that index ends the column. A column is as wide as its widest cell plus `padding`. The text after a line's
+/// last tab belongs to no column.
 ///
-/// Upstream: Go text/tabwriter; `remembersWidths` is that of kubectl's own copy, for watches.
+/// Upstream: Go text/tabwriter; `remembersWidths` comes from kubectl's fork, which needs it for watches.
 package struct TabWriter {
     private let minimumWidth: Int
     private let padding: Int

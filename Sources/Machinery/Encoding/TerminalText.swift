@@ -1,14 +1,14 @@
 /// Escapes text from objects so that it is safe to print on a terminal.
 ///
-/// Names of roles, annotations and messages may hold control characters. Printed as they are, these
-/// would recolour the terminal, move its cursor or overwrite earlier output.
+/// Role names, annotations and messages may contain control characters. Without escaping, these characters would
+/// recolour the terminal, move its cursor or overwrite earlier output.
 ///
 /// Upstream: cli-runtime pkg/printers/terminal.go.
 ///
-/// Upstream kubectl replaces only escapes and carriage returns in its output; this one
-/// replaces other control characters too.
+/// Upstream kubectl replaces only escapes and carriage returns in its output; Kubarium's kubectl replaces other control
+/// characters too.
 package enum TerminalText {
-    /// `text` with `^[` for an escape, `\r` for a carriage return and `\x07` for a bell.
+    /// Returns `text` with the escape character shown as `^[`, a carriage return as `\r` and a bell as `\x07`.
     ///
     /// Newlines and tabs stay.
     package static func escaped(_ text: String) -> String {

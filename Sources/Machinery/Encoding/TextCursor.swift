@@ -1,7 +1,7 @@
 /// A position in a text, for hand-written parsers of small languages.
 package struct TextCursor {
     private let bytes: [UInt8]
-    /// Unit: bytes from the start.
+    /// The offset in bytes from the start of the text.
     package private(set) var position = 0
     /// The line of `position`, from 1.
     package private(set) var line = 1
@@ -12,7 +12,7 @@ package struct TextCursor {
     /// Whether all of the text is read.
     package var isAtEnd: Bool { position >= bytes.count }
 
-    /// The byte `offset` ahead as a character: NUL past the end, and `_` for any byte beyond ASCII.
+    /// The byte `offset` positions ahead, as a character. Returns NUL past the end, and `_` for a non-ASCII byte.
     package func peek(_ offset: Int = 0) -> Character {
         guard position + offset < bytes.count else { return "\0" }
         return bytes[position + offset] < 128
@@ -22,7 +22,7 @@ package struct TextCursor {
     /// Whether `text` comes next.
     package func sees(_ text: String) -> Bool { bytes[position...].starts(with: text.utf8) }
 
-    /// Moves `count` bytes on, at most to the end.
+    /// Advances by `count` bytes, but not past the end.
     package mutating func advance(_ count: Int = 1) {
         for _ in 0..<min(count, bytes.count - position) {
             if bytes[position] == 10 { line += 1 }
@@ -45,7 +45,7 @@ package struct TextCursor {
         return text(from: start)
     }
 
-    /// Reads up to `end`, which stays unread, or to the end of the text.
+    /// Reads up to the next `end`, without consuming `end`. If `end` does not occur, reads the rest of the text.
     @discardableResult
     package mutating func take(upTo end: String) -> String {
         let start = position
@@ -91,7 +91,7 @@ package struct TextCursor {
         return ["n": "\n", "t": "\t", "r": "\r"][letter] ?? text(from: start)
     }
 
-    /// What was read since `start`.
+    /// The text that was read since the position `start`.
     package func text(from start: Int) -> String {
         String(decoding: bytes[start..<position], as: UTF8.self)
     }

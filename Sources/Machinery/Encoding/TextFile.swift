@@ -37,9 +37,9 @@ package enum TextFile {
 
     /// The lines of `text` without their line ends; a final line end does not start another line.
     ///
-    /// Lines end with LF or CR LF. CR alone ends a line only in a text that has no LF, as old
-    /// spreadsheets write it: elsewhere it belongs to a terminal's output. Do not split with
-    /// `split(separator: "\n")`: to Swift CR LF is one `Character`, which is not equal to `"\n"`.
+    /// Lines end with LF or CR LF. A lone CR ends a line only if the text has no LF, as in old spreadsheet files;
+    /// otherwise the CR is part of terminal output. Do not split with `split(separator: "\n")`: Swift treats CR LF as
+    /// one `Character`, which is not equal to `"\n"`.
     package static func lines(_ text: some StringProtocol) -> [Substring] {
         let text = Substring(text)
         let bytes = text.utf8

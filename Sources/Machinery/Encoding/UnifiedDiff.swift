@@ -24,7 +24,7 @@ package struct UnifiedDiff {
         var isAdded: Bool { if case .added = self { true } else { false } }
     }
 
-    /// Lines shown around a change.
+    /// The number of unchanged lines that are shown around a change.
     private let context: Int
     private let lines: [Line]
 
@@ -64,7 +64,7 @@ package struct UnifiedDiff {
         while let first = lines[next...].firstIndex(where: { !$0.isSame }) {
             let start = max(next, first - context)
             var last = first
-            // Changes whose context lines touch form one hunk.
+            // Changes form one hunk if their context lines touch or overlap.
             while let other = lines[(last + 1)...].firstIndex(where: { !$0.isSame }),
                 other - last <= 2 * context + 1
             { last = other }
@@ -85,7 +85,7 @@ package struct UnifiedDiff {
         return "@@ -\(old) +\(new) @@\n"
     }
 
-    /// `6,9`; `6` for one line; an empty range names the line before it.
+    /// Formats a hunk range as `start,count`, or `start` for one line. An empty range uses the preceding line's number.
     private static func range(_ skipped: Int, _ count: Int) -> String {
         count == 1 ? "\(skipped + 1)" : "\(count == 0 ? skipped : skipped + 1),\(count)"
     }

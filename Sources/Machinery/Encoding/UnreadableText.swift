@@ -9,7 +9,7 @@ package struct UnreadableText: Error, Hashable, CustomStringConvertible {
     /// The first line that is not UTF-8, counted from 1; nil if the user has named another encoding.
     package let line: Int?
 
-    /// - Parameter firstLine: The number of the line at which `bytes` begin in the file.
+    /// - Parameter firstLine: The line number in the file at which `bytes` begin.
     package init(
         _ bytes: [UInt8], named name: String, encoding: String.Encoding = .utf8, firstLine: Int = 1
     ) {

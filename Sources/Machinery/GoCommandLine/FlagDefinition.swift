@@ -9,7 +9,7 @@ package protocol FlagDefinition: Sendable {
     var shorthand: Character? { get }
     /// Which values the flag accepts.
     var syntax: FlagSyntax { get }
-    /// The value of the flag when it is given without one; nil if it needs one.
+    /// The value that the flag gets if it is given without a value; nil if the flag requires a value.
     var valueIfBare: String? { get }
 }
 

@@ -5,16 +5,16 @@
 ///
 /// Upstream: spf13/pflag FlagSet.Parse.
 package struct FlagScanner<Flag: FlagDefinition> {
-    /// The arguments that `next` has passed so far.
+    /// The arguments that `next` has skipped over so far.
     package private(set) var arguments: [String] = []
-    /// How many arguments came before `--`; nil without one.
+    /// The number of arguments before `--`; nil if there is no `--`.
     package private(set) var argumentsBeforeDash: Int?
     private let flags: [Flag]
     private var words: ArraySlice<String>
-    /// The unread letters of a bundle; `base` is its whole word.
+    /// The unread letters of a bundle such as `-it`. The substring's `base` is the whole word.
     private var letters: Substring = ""
 
-    /// If two of `flags` share a name or a letter, the first one counts.
+    /// If two `flags` share a name or a letter, the first one is used.
     package init(_ words: [String], flags: [Flag]) {
         self.words = words[...]
         self.flags = flags

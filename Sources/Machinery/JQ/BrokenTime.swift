@@ -1,7 +1,7 @@
 import Encoding
 import Simulation
 
-/// A time as jq's array: year, month from 0, day, hour, minute, second, weekday, day of the year from 0.
+/// A time as a jq array: year, zero-based month, day, hour, minute, second, weekday and zero-based day of the year.
 enum BrokenTime {
     static func parts(_ value: JQValue, secondsFromUTC: Int = 0) throws -> JQValue {
         let seconds = try value.asNumber("gmtime() requires numeric inputs")
@@ -16,7 +16,7 @@ enum BrokenTime {
                 ])
     }
 
-    /// The time of such an array, or of a number of seconds.
+    /// Converts a jq time array, or a number of seconds, to a time.
     static func time(_ value: JQValue, secondsFromUTC: Int = 0, for function: String) throws
         -> CivilTime
     {

@@ -3,7 +3,7 @@ import CStandard
 import Encoding
 import Simulation
 
-/// The functions of jq that map an input and the values of their arguments to one output.
+/// The jq functions that produce exactly one output from their input and their argument values.
 struct Builtins {
     typealias Builtin = @Sendable (_ input: JQValue, _ arguments: [JQValue]) throws -> JQValue
 
@@ -86,7 +86,7 @@ struct Builtins {
         }
     }
 
-    /// Adds the two halves recursively, so that joining many strings or arrays does not copy each of them many times.
+    /// Sums each half recursively, so that joining many strings or arrays does not copy each of them many times.
     private static func sum(_ values: ArraySlice<JQValue>) throws -> JQValue {
         guard values.count > 8, !values.contains(where: { $0.number != nil }) else {
             return try values.reduce(.null) { try $0.combined(.add, $1) }

@@ -49,7 +49,7 @@ extension Evaluator {
         }
     }
 
-    /// `recurse` and `until`. They use a work list, not recursion, as they may take many steps.
+    /// Implements `recurse` and `until` with a work list instead of recursion, because they may take many steps.
     private func descend(_ arguments: [Filter], _ input: Item, _ scope: Scope?, _ emit: Emit) throws
     {
         var pending = [input]

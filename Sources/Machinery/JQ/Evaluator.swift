@@ -15,7 +15,7 @@ struct Item {
     }
 }
 
-/// One name that a filter can see, and the scope around it.
+/// One name that is visible to a filter, and the enclosing scope.
 final class Scope {
     enum Meaning {
         case value(JQValue)
@@ -44,10 +44,10 @@ final class Scope {
 final class Evaluator {
     typealias Emit = (Item) throws -> Void
 
-    /// Ends a generator early; only the call that made it catches it.
+    /// Ends a generator early. Each `Stop` is caught only by the call that created it.
     final class Stop: Error {}
 
-    /// Wraps a downstream filter's error, so that the `try` of `stop` does not catch it.
+    /// Wraps a downstream filter's error, so that the error passes through the `try` that `stop` identifies.
     private struct Passing: Error {
         let stop: Stop
         let error: JQError
@@ -64,8 +64,8 @@ final class Evaluator {
         self.dialect = dialect
     }
 
-    /// It is `dynamic`, or the optimizer copies the whole evaluator for each closure that is passed
-    /// as `emit`, which makes megabytes of code.
+    /// This method is `dynamic` to stop the optimizer from copying the whole evaluator for each `emit` closure, which
+    /// would produce megabytes of code.
     dynamic func run(_ filter: Filter, _ input: Item, _ scope: Scope?, _ emit: Emit) throws {
         try budget.enter()
         defer { budget.leave() }
@@ -181,8 +181,8 @@ final class Evaluator {
         return items
     }
 
-    /// Collects the outputs of `filter`, and then runs `body` for each, even if an error followed.
-    /// Unlike with `run`, a recursive `body` starts only after `filter` has left the stack.
+    /// Collects the outputs of `filter`, then runs `body` for each. If `filter` fails, its error is thrown afterwards.
+    /// Unlike with `run`, `filter` returns before `body` starts, so a recursive `body` uses less stack.
     private func each(
         _ filter: Filter, _ input: Item, _ scope: Scope?, _ body: (JQValue) throws -> Void
     ) throws {
@@ -279,7 +279,7 @@ final class Evaluator {
         return try built(left.combined(sign, right))
     }
 
-    /// Runs `body` and returns its error. Errors of downstream filters are rethrown.
+    /// Runs `body` and returns its error, if any. An error from a downstream filter is rethrown instead.
     private func attempt(_ body: Filter, _ input: Item, _ scope: Scope?, _ emit: Emit) throws
         -> JQError?
     {
@@ -349,7 +349,7 @@ final class Evaluator {
         return Item(try built(result), path: dialect == .yq ? input.path : nil)
     }
 
-    /// Applies the changes in order. Consecutive changes to a list's items copy it only once.
+    /// Applies the changes in order. A list is copied only once for consecutive changes to its items.
     private func updated(
         _ value: JQValue, _ paths: ArraySlice<[JQValue]>, depth: Int, _ removed: inout [JQValue],
         _ change: (JQValue) throws -> JQValue?

@@ -15,13 +15,13 @@ indirect enum Filter: Sendable {
     case alternative(Filter, Filter)
     /// `|=`.
     case update(Filter, Filter)
-    /// `=`, or with an operator an assignment such as `+=`.
+    /// `=`, or a compound assignment such as `+=` if there is an operator.
     case assign(Filter, Operator?, Filter)
     case array(Filter)
     case object([(key: Filter, value: Filter)])
     case choice(Filter, Filter, Filter)
     case attempt(Filter, handler: Filter)
-    /// `as`, with alternatives (`?//`): the first pattern for which the body does not fail is used.
+    /// `as`, with alternative patterns (`?//`). The patterns are tried in order until the body succeeds.
     case bind(Filter, [Pattern], Filter)
     /// `reduce`, or `foreach` if there is an `extract`.
     case fold(Filter, Pattern, start: Filter, update: Filter, extract: Filter?)
@@ -54,7 +54,7 @@ struct Definition: Sendable {
     var parameters: [String]
     var body: Filter
 
-    /// `map/1`.
+    /// The name and the number of parameters, such as `map/1`.
     var signature: String { "\(name)/\(parameters.count)" }
 }
 
@@ -69,11 +69,11 @@ package struct JQError: Error, CustomStringConvertible {
     package var description: String { value.plain }
 }
 
-/// Ends a run, and cannot be caught by `try`.
+/// An error that ends a run, and that `try` cannot catch.
 package enum JQStop: Error {
     /// `halt` and `halt_error`.
     case halt(status: Int32, message: String)
-    /// A limit, or something that Kubarium lacks.
+    /// A limit was exceeded, or the program uses a feature that Kubarium lacks.
     case refusal(String)
 
     static func unsupported(_ what: String) -> JQStop {
@@ -114,10 +114,10 @@ package struct JQFilter: Sendable {
 
     private let filter: Filter
     private let dialect: Dialect
-    /// Whether it calls `input` or `inputs`.
+    /// Whether the program calls `input` or `inputs`.
     package let takesInputs: Bool
 
-    /// `variables` are those that the context will have.
+    /// `variables` lists the names of the variables that the `JQContext` will provide.
     ///
     /// - Throws: `JQError` for a mistake, `JQStop` for a refusal.
     package init(_ source: String, variables: [String] = [], dialect: Dialect = .jq) throws {
@@ -130,8 +130,8 @@ package struct JQFilter: Sendable {
         takesInputs = parser.called.contains { $0 == "input/0" || $0 == "inputs/0" }
     }
 
-    /// Calls `emit` with each output for `input`. In yq's dialect it also passes the output's path
-    /// in the input, if any.
+    /// Calls `emit` with each output for `input`. In yq's dialect, `emit` also gets the output's path within the input,
+    /// if the output has such a path.
     package func run(
         _ input: JQValue, in context: JQContext, emit: (JQValue, _ path: [JQValue]?) throws -> Void
     ) throws {

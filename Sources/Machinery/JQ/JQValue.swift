@@ -1,4 +1,4 @@
-/// A JSON value as jq has it: members keep their order, and a number keeps its digits until it is changed.
+/// A JSON value as jq represents it. Members keep their order, and an unmodified number keeps its original digits.
 package enum JQValue: Sendable {
     case null
     case bool(Bool)
@@ -7,7 +7,7 @@ package enum JQValue: Sendable {
     case array([JQValue], Size)
     case object(Members, Size)
 
-    /// A value's size, stored so that `[., .]` in a loop is stopped before anything prints it.
+    /// A value's size. Storing it lets the evaluator stop a loop over `[., .]` before the huge result is printed.
     package struct Size: Sendable {
         var bytes = 16
         var depth = 0
@@ -95,7 +95,7 @@ package enum JQValue: Sendable {
         }
     }
 
-    /// Below 0 if this value comes first in jq's order of all values.
+    /// Compares two values in jq's order. The result is negative if this value comes first.
     func order(_ other: JQValue) -> Int {
         switch (self, other) {
         case (.number(let left, _), .number(let right, _)):
@@ -122,6 +122,6 @@ extension JQValue: Comparable {
 }
 
 extension Double {
-    /// Rounded towards zero and clamped to a safe range for indices and counts; 0 for NaN.
+    /// The number, rounded towards zero and clamped to a safe range for indices and counts; 0 for NaN.
     var whole: Int { isNaN ? 0 : Int(max(-0x1p62, min(self, 0x1p62))) }
 }

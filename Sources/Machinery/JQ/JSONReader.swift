@@ -1,4 +1,4 @@
-/// Reads one JSON value after another from bytes that come in pieces, with jq's messages.
+/// Reads a stream of JSON values from bytes that arrive in pieces. Errors use jq's messages.
 package struct JSONReader {
     private struct Open {
         var isObject: Bool
@@ -32,7 +32,7 @@ package struct JSONReader {
         return values[0]
     }
 
-    /// The values that `byte` completes; nil is the end of the input.
+    /// Consumes one byte and returns the values that it completes. A nil `byte` marks the end of the input.
     package mutating func take(_ byte: UInt8?) throws(JQError) -> [JQValue] {
         if byte == 10 {
             line += 1
@@ -50,7 +50,7 @@ package struct JSONReader {
         return done
     }
 
-    /// Consumes `bytes` from `index` on, until a byte completes values. Returns those values, and
+    /// Consumes `bytes`, starting at `index`, until a byte completes one or more values. Returns those values, and
     /// moves `index` past that byte.
     package mutating func take(_ bytes: [UInt8], from index: inout Int) throws(JQError) -> [JQValue]
     {

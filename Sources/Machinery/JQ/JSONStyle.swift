@@ -72,7 +72,7 @@ package struct JSONStyle: Sendable {
         return result + "\""
     }
 
-    /// The digits of a decimal text without zeros in front, and the power of ten of the last one.
+    /// Returns the digits of a decimal number without leading zeros, and the power of ten of the last digit.
     private static func digits(of text: String) -> (digits: String, exponent: Int)? {
         let parts = text.drop { $0 == "-" || $0 == "+" }.lowercased().split(separator: "e")
         guard let mantissa = parts.first, mantissa.allSatisfy({ $0.isNumber || $0 == "." }),
@@ -93,7 +93,7 @@ package struct JSONStyle: Sendable {
 
     private static func pointed(_ digits: String) -> String { plain(digits, 1 - digits.count) }
 
-    /// A number of the input as jq prints it. Source: General Decimal Arithmetic, to-scientific-string.
+    /// Formats an input number as jq prints it. Source: General Decimal Arithmetic, to-scientific-string.
     private static func canonical(_ literal: String) -> String? {
         guard let (digits, exponent) = digits(of: literal) else { return nil }
         let first = exponent + digits.count - 1
@@ -129,7 +129,7 @@ package struct JSONStyle: Sendable {
 extension JQValue {
     package var json: String { JSONStyle().text(of: self) }
 
-    /// A string as it is, anything else as JSON.
+    /// The text of a string, or the JSON of any other value.
     package var plain: String { text ?? json }
 
     /// The start of the JSON text, for a message.
@@ -140,6 +140,6 @@ extension JQValue {
             + (number == nil ? json.suffix(1) : "")
     }
 
-    /// `string ("a")`.
+    /// The type and the start of the value, for error messages: `string ("a")`.
     var described: String { "\(type) (\(brief))" }
 }

@@ -62,7 +62,7 @@ extension JQValue {
         return ends[0]..<max(ends[0], ends[1])
     }
 
-    /// The value with `new` at `path`; nil removes what is there.
+    /// Returns this value with `new` at `path`. If `new` is nil, removes the value at `path`.
     func setting(_ path: ArraySlice<JQValue>, to new: JQValue?) throws -> JQValue {
         guard let key = path.first, !isNull || new != nil else { return new ?? .null }
         guard path.count < Evaluator.deepestValue else { throw JQError("Path too deep") }

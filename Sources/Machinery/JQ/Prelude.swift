@@ -1,4 +1,4 @@
-/// The functions that are defined in terms of others, and which names each dialect knows.
+/// Holds the functions that are defined in terms of other functions, and the names that each dialect supports.
 enum Prelude {
     private static let jq = definitions(Embedded.jqPrelude)
     private static let yq = definitions(Embedded.yqPrelude)
@@ -21,7 +21,7 @@ enum Prelude {
         }.sorted()
     }
 
-    /// - Throws: If a program must not call `signature`.
+    /// - Throws: If programs are not allowed to call `signature`.
     static func check(_ signature: String, in dialect: JQFilter.Dialect) throws {
         let name = signature.prefix { $0 != "/" }
         if dialect == .yq {

@@ -4,7 +4,7 @@ package import Simulation
 import SwiftASN1
 import X509
 
-/// The holder of an Ed25519 key, who asks for a certificate or signs one itself.
+/// The holder of an Ed25519 key. An applicant can request a certificate or create a self-signed one.
 package struct Applicant: Sendable {
     private let subject: DistinguishedName
     private let key: Certificate.PrivateKey

@@ -4,7 +4,7 @@ package import Simulation
 import X509
 
 extension Identity {
-    /// A self-signed certificate, valid for a year, for a real network. Its key does not derive from the seed.
+    /// A self-signed certificate for a real network. It is valid for a year, and its key is independent of the seed.
     package static func forBrowsers(at address: String, now: SimulatedInstant) throws -> Identity {
         let key = P256.Signing.PrivateKey()
         let signer = Certificate.PrivateKey(key)

@@ -7,7 +7,7 @@ import X509
 
 /// The credentials of a component or user: a certificate and its private key.
 package struct Identity: Sendable {
-    /// DER, leaf first; the authority's own certificate is not part of it.
+    /// The certificates as DER, leaf first. The chain does not include the authority's own certificate.
     package var chain: [[UInt8]]
     /// The 32 bytes of the Ed25519 or P-256 private key.
     package var privateKey: [UInt8]
@@ -31,7 +31,7 @@ package struct Identity: Sendable {
         chain.map { PEM.encode($0, as: "CERTIFICATE") }.joined()
     }
 
-    /// The private key as PEM text: PKCS #8 for Ed25519, `EC PRIVATE KEY` for P-256, since some
+    /// The private key as PEM text. Ed25519 keys use PKCS #8. P-256 keys use the header `EC PRIVATE KEY`, because some
     /// clients treat any other header as RSA.
     package var privateKeyPEM: String {
         if let p256PublicKey {
@@ -55,7 +55,7 @@ package struct Identity: Sendable {
 
 /// A certificate authority whose key is derived from the cluster's seed, or from its `ClusterSecret`.
 ///
-/// All keys are Ed25519: its signatures depend only on key and message, so one seed gives the same
+/// All keys are Ed25519 keys, whose signatures depend only on the key and the message, so one seed gives the same
 /// `ca.crt` on every machine. RSA and ECDSA draw random numbers of their own.
 ///
 /// A cluster that is kept on disk has the same authority across restarts. At each start (a "life")
@@ -69,7 +69,7 @@ package struct Identity: Sendable {
 /// RSA-2048 keys.
 package final class CertificateAuthority: Sendable {
     package let commonName: String
-    /// DER of the self-signed certificate.
+    /// The self-signed certificate, as DER.
     package let certificate: [UInt8]
     /// The content of `ca.key`.
     package let privateKeyPEM: String
@@ -124,7 +124,7 @@ package final class CertificateAuthority: Sendable {
         } catch { throw PKIError("cannot make the authority \(commonName): \(error)") }
     }
 
-    /// The authority of an existing certificate (DER) and its Ed25519 key.
+    /// Creates an authority from an existing certificate (DER) and its Ed25519 key.
     package init(certificate: [UInt8], key: [UInt8], simulation: Simulation) throws {
         let parsed = try Certificate(derEncoded: certificate)
         privateKey = Certificate.PrivateKey(
@@ -142,7 +142,7 @@ package final class CertificateAuthority: Sendable {
         privateKeyPEM = Identity(chain: [], privateKey: key).privateKeyPEM
     }
 
-    /// A signer for a self-signed `request`, with the key in `keyPEM`. It has no certificate yet.
+    /// A signer that self-signs `request` with the key in `keyPEM`. The signer has no certificate yet.
     package init(selfSigning request: CertificateRequest, keyPEM: String, simulation: Simulation)
         throws
     {
@@ -159,8 +159,8 @@ package final class CertificateAuthority: Sendable {
         privateKeyPEM = keyPEM
     }
 
-    /// The expiry of an authority. It is extended by ten years, with the same key, when a new leaf
-    /// would outlive it. Until then, every start of the cluster has the same CA certificate.
+    /// When an authority expires. If a new leaf would outlive the authority, the expiry is extended by ten years and
+    /// the key is kept. Until that happens, every start of the cluster has the same CA certificate.
     static func end(bornAt birth: SimulatedInstant, now: SimulatedInstant) -> SimulatedInstant {
         var end = birth.advanced(by: Defaults.authorityLifetime)
         while end < now.advanced(by: Defaults.leafLifetime) {
@@ -227,7 +227,7 @@ package final class CertificateAuthority: Sendable {
         } catch { throw PKIError("cannot sign a certificate: \(error)") }
     }
 
-    /// Whether `certificate` (DER) has this authority's signature, whatever its dates are.
+    /// Whether this authority signed `certificate` (DER). The validity period is not checked.
     package func hasSigned(_ certificate: [UInt8]) -> Bool {
         guard let parsed = try? Certificate(derEncoded: certificate) else { return false }
         return privateKey.publicKey.isValidSignature(parsed.signature, for: parsed)
@@ -262,7 +262,7 @@ package final class CertificateAuthority: Sendable {
         return bytes
     }
 
-    /// DNS names and dotted quads as a certificate has them.
+    /// Converts DNS names and IPv4 addresses to a certificate's general names.
     static func generalNames(_ names: [String], _ addresses: [String]) -> [GeneralName] {
         names.map { .dnsName($0) }
             + addresses.compactMap { address in

@@ -1,7 +1,7 @@
 import SwiftASN1
 import X509
 
-/// The details of a certificate or a request that `openssl` shows and TLS does not need.
+/// The details of a certificate or a request that `openssl` displays. TLS does not need these details.
 package struct CertificateFacts: Sendable {
     /// The subject, in the certificate's order: `CN = alice, O = dev`.
     package let subject: String

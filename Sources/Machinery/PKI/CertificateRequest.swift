@@ -15,7 +15,7 @@ package struct CertificateRequest: Sendable {
     package let addresses: [String]
     let request: CertificateSigningRequest
 
-    /// The whole subject, for a comparison with another.
+    /// The whole subject, for comparing it with another subject.
     package var subject: String { request.subject.description }
 
     /// Parses base64 of PEM text, as `spec.request` of a CertificateSigningRequest holds it; nil if

@@ -7,10 +7,9 @@ import X509
 
 /// Verifies the certificates that the peer of a connection presented.
 ///
-/// It walks from the leaf to one of its roots by issuer name and signature; swift-certificates does
-/// the cryptography and the parsing. The error texts are OpenSSL's, because curl prints them. The
-/// library's own `Verifier` does not fit: it is asynchronous, which a TLS handshake here is not,
-/// and it allows for no clock skew.
+/// The verifier walks from the leaf to a trusted root by issuer name and signature; swift-certificates does the
+/// cryptography and the parsing. The error texts are OpenSSL's, because curl prints them. The library's own `Verifier`
+/// is unsuitable: it tolerates no clock skew, and it is asynchronous, whereas Kubarium's TLS handshake is synchronous.
 package struct CertificateVerifier: Sendable {
     private let roots: [ParsedCertificate]
 
@@ -27,11 +26,11 @@ package struct CertificateVerifier: Sendable {
         case notYetValid
         case wrongPurpose
         case malformed
-        /// An authority has more intermediate authorities below it than its `pathlen` allows.
+        /// The chain has more intermediate authorities below an authority than that authority's `pathlen` allows.
         case pathTooLong
-        /// A name of the certificate is outside those that an authority may sign for.
+        /// The certificate has a name that is not among an authority's permitted names.
         case nameNotPermitted
-        /// A name of the certificate is among those that an authority must not sign for.
+        /// The certificate has a name that is among an authority's excluded names.
         case nameExcluded
         /// None of the certificate's names is `hostname`.
         case nameMismatch(hostname: String)
@@ -106,7 +105,7 @@ package struct CertificateVerifier: Sendable {
         try verify(chain, now: now, usage: .clientAuth).subject
     }
 
-    /// The subject of a certificate, unverified; nil if it cannot be parsed.
+    /// Returns a certificate's subject without verifying the certificate; nil if the certificate cannot be parsed.
     package static func subject(ofDER der: [UInt8]) -> Subject? {
         ParsedCertificate.read(der)?.subject
     }

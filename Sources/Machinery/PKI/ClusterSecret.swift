@@ -4,8 +4,8 @@ import Simulation
 
 /// 256 random bits from which a cluster's authorities and its service account key are derived.
 ///
-/// A cluster behind a real socket has such a secret instead of deriving the keys from its seed. A
-/// stored cluster keeps the secret, and so has the same authorities at each start.
+/// A cluster behind a real socket derives its keys from such a secret, not from its seed. A stored cluster keeps the
+/// secret, and so has the same authorities at each start.
 package struct ClusterSecret: Sendable {
     private static let byteCount = 32
     private let bytes: [UInt8]

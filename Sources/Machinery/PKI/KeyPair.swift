@@ -21,7 +21,7 @@ extension Identity {
         self.init(chain: chain, privateKey: raw)
     }
 
-    /// Why Go's `tls.X509KeyPair` refuses a certificate and a key of any kind; nil if it does not.
+    /// The error that Go's `tls.X509KeyPair` gives for this certificate and key, or nil. Accepts any key type.
     package static func problem(certificatePEM: String, keyPEM: String) -> String? {
         guard
             let leaf = PEM.decode(certificatePEM, type: "CERTIFICATE").first.flatMap({

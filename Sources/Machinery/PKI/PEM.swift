@@ -30,7 +30,7 @@ package enum PEM {
         return blocks
     }
 
-    /// Looks for blanks only in a text that needs it, because reading characters is slow.
+    /// Decodes the body. Filters out blanks only when necessary, because iterating over characters is slow.
     private static func bytes(of body: String) -> [UInt8]? {
         Base64.decode(body) ?? Base64.decode(body.filter { !$0.isWhitespace })
     }

@@ -1,12 +1,12 @@
 import SwiftASN1
 import X509
 
-/// The limits of what an authority may sign.
+/// The constraints on the certificates that an authority may sign.
 ///
 /// Source: RFC 5280 §4.2.1.9 and §4.2.1.10.
 extension ParsedCertificate {
-    /// Checks `leaf` against this authority's path length and name constraints. `intermediates` counts the
-    /// authorities between the two.
+    /// Checks `leaf` against this authority's path length and name constraints. `intermediates` is the number of
+    /// authorities between this authority and `leaf`.
     func checkConstraints(on leaf: ParsedCertificate, intermediates: Int)
         throws(CertificateVerifier.Failure)
     {
@@ -25,11 +25,11 @@ extension ParsedCertificate {
 }
 
 extension GeneralName {
-    /// Whether `subtree` includes this name; nil unless both are DNS names, or both are addresses.
+    /// Whether `subtree` includes this name. Nil if the two are not both DNS names or both IP addresses.
     fileprivate func isWithin(_ subtree: GeneralName) -> Bool? {
         switch (self, subtree) {
         case (.dnsName(let name), .dnsName(let domain)):
-            // `.corp` includes only the names below `corp`; `corp` also includes itself.
+            // The constraint `.corp` matches only names below `corp`. The constraint `corp` also matches `corp` itself.
             let isOnlySuffix = domain.isEmpty || domain.hasPrefix(".")
             return isOnlySuffix
                 ? name.lowercased().hasSuffix(domain.lowercased())

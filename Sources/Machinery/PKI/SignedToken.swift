@@ -5,11 +5,11 @@ package import Simulation
 
 /// Signs and checks JSON Web Tokens (RFC 7519) with the cluster's service-account key.
 ///
-/// The claims are opaque JSON bytes, made and read by the API server. No JWT library is used,
-/// because the claims must keep the caller's order for a seed to give the same token everywhere.
+/// The claims are opaque JSON bytes, made and read by the API server. No JWT library is used, because the claims must
+/// stay in the caller's order. Otherwise one seed would not give the same token everywhere.
 ///
-/// Service account tokens are signed with EdDSA (RFC 8037), because RS256 needs an RSA key
-/// and ES256 a random number for each signature.
+/// Service account tokens are signed with EdDSA (RFC 8037), because RS256 needs an RSA key and ES256 needs a random
+/// number for each signature.
 package struct SignedTokenKey: Sendable {
     private let key: Curve25519.Signing.PrivateKey
     /// The `kid` of the header: the hash of the public key.

@@ -6,8 +6,8 @@ import X509
 
 /// The certificate authority for real sockets: ECDSA on P-256, which every TLS client supports.
 ///
-/// The cluster's own authority signs with Ed25519, so that a seed gives the same bytes; browsers,
-/// gRPC's C core, .NET and older Java cannot check that. Both authorities certify the same key:
+/// The cluster's own authority signs with Ed25519, so that a seed gives the same bytes. But browsers, gRPC's C core,
+/// .NET and older Java cannot verify Ed25519 signatures. Both authorities certify the same key:
 /// ```
 ///   cluster's authority (Ed25519) ──▶ bridge ─┐
 ///                                             ├─ one name, one P-256 key ──▶ server, administrator
@@ -17,12 +17,12 @@ import X509
 /// through `bridge`, which the server also sends. The API server verifies client certificates in
 /// the same way.
 ///
-/// The key has the same source as that of the cluster's authority, so a kubeconfig outlives a restart of
-/// a stored cluster. Signatures and serial numbers are random: no lab and nothing in the cluster prints them.
+/// The keys of both authorities derive from the same source, so a kubeconfig stays valid when a stored cluster
+/// restarts. Signatures and serial numbers can be random, because neither labs nor the cluster print them.
 package final class SocketAuthority: Sendable {
     /// The self-signed certificate, as DER.
     package let certificate: [UInt8]
-    /// DER of the same name and key, signed by the cluster's own authority.
+    /// A certificate (DER) for this authority's name and key, signed by the cluster's own authority.
     package let bridge: [UInt8]
     private let privateKey: Certificate.PrivateKey
     private let name: DistinguishedName

@@ -17,7 +17,7 @@ package struct SymmetricCipher: Sendable {
         self.key = key
     }
 
-    /// Unit: bytes.
+    /// The size of the nonce in bytes.
     package var nonceSize: Int { mode == .aescbc ? 16 : 12 }
 
     /// Encrypts `bytes`. GCM also authenticates `context`.

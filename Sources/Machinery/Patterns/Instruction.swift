@@ -8,7 +8,7 @@ enum Instruction: Sendable {
     /// Tries `first`, and `second` if that fails.
     case split(first: Int, second: Int)
     case jump(Int)
-    /// Jumps to `again`, unless the iteration that began at `slot` has matched nothing.
+    /// Jumps to `again` unless the current iteration matched nothing. `slot` holds the position where it started.
     case loop(slot: Int, again: Int)
     case backreference(Int, ignoresCase: Bool)
     /// A lookahead or lookbehind. Its instructions end at the matching `accept`; `next` follows them.

@@ -1,7 +1,7 @@
 /// A regular expression over UTF-8 bytes.
 ///
-/// A backtracking matcher finds the leftmost match; in POSIX's notations the longest one. The number
-/// of steps is limited: a pattern built to explode fails with `.tooHard`.
+/// A backtracking matcher finds the leftmost match, or the leftmost longest match for POSIX syntax. The number of steps
+/// is limited, so a pattern that backtracks excessively fails with `.tooHard`.
 /// Differs: regular expressions do not follow POSIX's rule for the longest of several sub-matches.
 package struct RegularExpression: Sendable {
     package enum Syntax: Sendable {
@@ -75,7 +75,7 @@ package struct RegularExpression: Sendable {
         case keep
     }
 
-    /// One for each group from 1; nil if it has no name.
+    /// The name of each group, starting with group 1. An unnamed group has nil.
     package let groupNames: [String?]
     let program: [Instruction]
     private let wantsLongest: Bool
@@ -109,7 +109,7 @@ package struct RegularExpression: Sendable {
         return nil
     }
 
-    /// All matches that do not overlap. POSIX's tools skip an empty match directly after another.
+    /// All non-overlapping matches. POSIX tools skip an empty match that directly follows another match.
     package func matches(in text: [UInt8], skipsAdjacent: Bool = true) throws(Failure) -> [Match] {
         var found = [Match]()
         var position = 0

@@ -38,7 +38,7 @@ struct RegularExpressionMatcher {
         return start >= 0 && start <= end ? start..<end : nil
     }
 
-    /// Returns the end of the match, which must be `goal` if given. `slots` then has the groups.
+    /// Returns the end of the match, and leaves the groups in `slots`. If `goal` is set, the match must end there.
     private mutating func run(
         _ first: Int, _ start: Int, goal: Int? = nil, wantsLongest: Bool = false
     ) throws(RegularExpression.Failure) -> Int? {
@@ -98,7 +98,7 @@ struct RegularExpressionMatcher {
         throws(RegularExpression.Failure) -> Bool
     {
         guard isBehind else { return try run(step, position) != nil }
-        // Perl looks back at most 255 characters.
+        // A lookbehind in Perl covers at most 255 characters.
         for start in (max(0, position - 255)...position).reversed()
         where try run(step, start, goal: position) != nil { return true }
         return false

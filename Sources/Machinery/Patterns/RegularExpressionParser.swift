@@ -34,7 +34,7 @@ struct RegularExpressionParser {
         return String(String.UnicodeScalarView(part))
     }
 
-    /// A special character as this notation writes it.
+    /// The way that the current syntax writes the special character `sign`.
     private func special(_ sign: String) -> String { syntax == .basic ? "\\" + sign : sign }
 
     private func sees(_ sign: String) -> Bool { rest.starts(with: special(sign).unicodeScalars) }
@@ -95,7 +95,7 @@ struct RegularExpressionParser {
         }
     }
 
-    /// A group, from after its `(`.
+    /// Reads a group, starting after its `(`.
     private mutating func group() throws(Failure) -> Node {
         let outer = flags
         var wrap: (Node) -> Node = { $0 }
@@ -251,7 +251,7 @@ struct RegularExpressionParser {
         return (low ?? 0)...high
     }
 
-    /// A bracket expression, from after its `[`.
+    /// Reads a bracket expression, starting after its `[`.
     private mutating func brackets() throws(Failure) -> ScalarSet {
         var set = ScalarSet(isNegated: take("^"))
         var isFirst = true

@@ -1,4 +1,4 @@
-/// The bytes with which a match can begin; lets the matcher skip most positions of a long text.
+/// The bytes with which a match can begin. The matcher uses this set to skip most positions of a long text.
 struct RegularExpressionStart {
     /// Indexed by ASCII code; nil if a match can be empty, and so can begin anywhere.
     private let bytes: [Bool]?

@@ -50,7 +50,7 @@ package struct ScalarSet: Sendable {
 
     mutating func add(_ other: ScalarSet) { tests.append(other.decides) }
 
-    /// The same set, ready for `contains`.
+    /// A copy of this set that is prepared for calls to `contains`.
     func settled(ignoresCase: Bool) -> ScalarSet {
         var set = self
         set.ignoresCase = ignoresCase

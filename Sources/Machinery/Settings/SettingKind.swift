@@ -46,7 +46,7 @@ enum SettingKind: String, Sendable {
         }
     }
 
-    /// Converts a flag's text to its form in a configuration file. Order: After `problem(with:)`.
+    /// Converts a flag's text to its form in a configuration file. Check the text with `problem(with:)` first.
     func value(_ text: String, after earlier: Value?) -> Value {
         let items = text.parts(between: ",", omittingEmpty: true)
         switch self {
@@ -66,7 +66,7 @@ enum SettingKind: String, Sendable {
         }
     }
 
-    /// Whether a configuration file may have `value`.
+    /// Whether `value` is valid for this kind in a configuration file.
     func fits(_ value: Value) -> Bool {
         switch self {
         case .text: true

@@ -1,9 +1,9 @@
 package import Simulation
 
-/// Records one cluster's accepted but unsimulated settings as gaps, and tracks which settings the programs read.
+/// Records a gap for each setting that is accepted but not simulated. Also tracks the settings that programs read.
 package final class SettingNotes: Sendable {
     private struct Note: Hashable {
-        /// A program or a kind of object.
+        /// The program or the kind of object to which the setting belongs.
         let owner: String
         let setting: String
     }
@@ -31,7 +31,7 @@ package final class SettingNotes: Sendable {
         state.value.read.insert(Note(owner: program, setting: key))
     }
 
-    /// The keys that `program` has asked its `Settings` for.
+    /// The keys that `program` has looked up in its `Settings`.
     package func keysRead(by program: String) -> Set<String> {
         Set(state.value.read.filter { $0.owner == program }.map(\.setting))
     }

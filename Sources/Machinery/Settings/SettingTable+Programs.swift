@@ -1,5 +1,5 @@
 extension SettingTable {
-    /// Source: `etcd --help` of 3.4, without the flags that 3.6 has dropped, and with those that it has added.
+    /// Source: `etcd --help` of version 3.4, minus the flags that 3.6 has dropped, plus the flags that 3.6 has added.
     package static let etcd = SettingTable("etcd", .standard, Embedded.etcd)
 
     /// Source: `kube-apiserver --help` of Kubernetes 1.34.

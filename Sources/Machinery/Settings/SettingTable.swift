@@ -12,7 +12,7 @@ package import GoCommandLine
 /// ```
 /// A setting without a `SettingKind` takes any text.
 package struct SettingTable: Sendable {
-    /// The library with which the real program reads its flags; each has its own messages.
+    /// The library that the real program uses to parse its flags. Each library has its own messages.
     package enum Dialect: Sendable {
         case cobra
         /// pflag, called by the kubelet itself.
@@ -23,7 +23,7 @@ package struct SettingTable: Sendable {
 
     package let program: String
     let dialect: Dialect
-    /// Order: as in the table.
+    /// The settings, in the order of the table.
     package let settings: [Setting]
     let flags: [Setting]
     private let positions: [String: Int]
@@ -49,7 +49,7 @@ package struct SettingTable: Sendable {
     /// The setting `--flag` or `field.path`.
     package subscript(key: String) -> Setting? { positions[key].map { settings[$0] } }
 
-    /// Whether fields lie below `path`.
+    /// Whether the table has fields nested under `path`.
     func hasFields(below path: String) -> Bool {
         settings.contains { $0.key.hasPrefix(path + ".") }
     }
@@ -63,7 +63,7 @@ package struct Setting: FlagDefinition {
     /// What Kubarium does with a setting.
     package enum Support: Sendable {
         case acts
-        /// The setting has no effect, and the prompt reports that.
+        /// The setting has no effect. The prompt tells the user so.
         case accepted
         /// The program does not start, because ignoring the setting would give a wrong result.
         case refused
@@ -98,7 +98,7 @@ package struct Setting: FlagDefinition {
         name = key.hasPrefix("--") ? String(key.dropFirst(2)) : key
     }
 
-    /// Whether the program reads it.
+    /// Whether the program reads this setting.
     package var acts: Bool { support == .acts }
 
     var isFlag: Bool { key.hasPrefix("--") }

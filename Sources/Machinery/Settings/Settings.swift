@@ -3,7 +3,7 @@ import Encoding
 import GoCommandLine
 import Simulation
 
-/// Why a program does not start with its settings.
+/// An error in a program's settings that prevents the program from starting.
 package struct SettingError: Error {
     /// The real program's message.
     package let text: String
@@ -16,7 +16,7 @@ package struct SettingError: Error {
     }
 }
 
-/// The settings of one start of a program: its command line, and the file that it names.
+/// The settings with which a program was started: its command line, and the configuration file given in its flags.
 ///
 /// Look values up by the keys of the program's `SettingTable`. Nil means that the default applies.
 package struct Settings: Sendable {
@@ -99,7 +99,7 @@ package struct Settings: Sendable {
         values[flag.key] = flag.kind.value(text, after: values[flag.key])
     }
 
-    /// The given flags that have an equivalent configuration field. Order: as in the table.
+    /// The given flags that have an equivalent configuration field, in the order of the table.
     package var flagsForFields: [String] {
         table.flags.filter { $0.field != nil && values[$0.key] != nil }.map(\.key)
     }
@@ -111,7 +111,7 @@ package struct Settings: Sendable {
 
     // MARK: - Fields
 
-    /// Adds the fields of a configuration file, and returns those that the program does not know.
+    /// Adds the fields of a configuration file, and returns the fields that the program does not know.
     ///
     /// - Throws: For a value of the wrong type.
     package mutating func add(file: Value) throws(SettingError) -> [String] {
@@ -216,7 +216,7 @@ package struct Settings: Sendable {
 
     package func list(_ key: String) -> [String]? { value(key).array?.compactMap(\.string) }
 
-    /// Order: as they were given.
+    /// The key-value pairs of the setting `key`, in the order in which they were given.
     package func map(_ key: String) -> [(key: String, value: String)] {
         let map = value(key)
         return (map.object?.names ?? []).map { ($0, map[$0].string ?? "") }

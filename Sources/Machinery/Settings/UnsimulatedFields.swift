@@ -1,7 +1,7 @@
 package import API
 import Encoding
 
-/// The fields of one kind that the API server stores, but that nothing acts on.
+/// The fields of one kind that the API server stores but no component acts on.
 ///
 /// ```
 /// spec.containers[].securityContext.procMount=Default   any value but this one
@@ -17,7 +17,7 @@ package struct UnsimulatedFields: Sendable {
         let name: String
         let path: [(member: String, isList: Bool)]
         let value: String
-        /// True if only `value` is not simulated; false if only `value` is simulated.
+        /// If true, `value` is the only unsimulated value. If false, `value` is the only simulated value.
         let isOnlyGap: Bool
 
         init(_ text: String) {

@@ -1,8 +1,8 @@
 package import API
 
-/// The custom kinds that add-ons and charts define, and that no controller implements.
+/// The custom kinds that add-ons and charts define but no controller implements.
 package enum UnsimulatedKinds {
-    /// Whether `kind` is one of them.
+    /// Whether `kind` is an unsimulated kind.
     package static func contains(_ kind: GroupVersionKind) -> Bool {
         switch kind.group {
         case "gateway.networking.k8s.io":

@@ -5,7 +5,7 @@ import Synchronization
 /// The owner of some bytes stores a `Share` with them. Copies of a value have the same `Share`, so
 /// the bytes are counted once, until the last copy is freed.
 package final class ByteBudget: Sendable {
-    /// Some bytes of a budget. They count as long as this object exists.
+    /// A portion of a budget. Its bytes count as used for as long as this object exists.
     package final class Share: Sendable {
         private let budget: ByteBudget
         private let bytes: Int
@@ -21,7 +21,7 @@ package final class ByteBudget: Sendable {
 
     private let count = Atomic<Int>(0)
 
-    /// The sum of all shares. Unit: bytes.
+    /// The sum of all shares, in bytes.
     package var used: Int { count.load(ordering: .relaxed) }
 
     /// Adds `bytes` to the budget's use. The caller must check that there is room for them.

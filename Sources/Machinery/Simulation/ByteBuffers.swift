@@ -1,4 +1,4 @@
-/// A sink that keeps what it is given: a command substitution, or a test's standard output.
+/// A sink that stores its input, such as the output of a command substitution or of a test.
 package final class CollectingSink: ByteSink, Sendable {
     private let collected: Confined<[UInt8]>
 

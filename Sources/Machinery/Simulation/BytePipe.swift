@@ -2,7 +2,7 @@
 package protocol ByteSource: Sendable {
     /// The next bytes, at most `limit` of them and at least one; nil at the end.
     ///
-    /// `limit` may be `.max`, meaning all that is available, so do not use it as a buffer size.
+    /// `limit` may be `.max`, which means all available bytes, so do not use `limit` as a buffer size.
     ///
     /// - Throws: `CancellationError` if the reading task is cancelled.
     func read(upTo limit: Int) async throws(CancellationError) -> [UInt8]?
@@ -22,9 +22,9 @@ package protocol ByteSink: Sendable {
     func write(_ bytes: [UInt8]) async throws(WriteError)
     /// Closes the writing end.
     func closeWriting()
-    /// Whether what is written has no effect at all: `/dev/null`.
+    /// Whether writes have no effect at all, as with `/dev/null`.
     var discards: Bool { get }
-    /// Registers `writers` that will write endlessly. A negative number unregisters them.
+    /// Registers this number of writers that will write endlessly. A negative number unregisters writers.
     func countEndless(writers: Int)
 }
 

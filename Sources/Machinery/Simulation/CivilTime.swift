@@ -12,7 +12,7 @@ package struct CivilTime: Hashable, Sendable {
     package var second: Int
     /// 0 to 999,999,999.
     package var nanosecond: Int
-    /// Unit: seconds east of UTC; 28,800 for Asia/Shanghai.
+    /// The offset in seconds east of UTC, such as 28,800 for Asia/Shanghai.
     package var secondsFromUTC: Int
 
     package init(
@@ -77,7 +77,7 @@ package struct CivilTime: Hashable, Sendable {
             daysSinceEpoch * 86_400 + hour * 3600 + minute * 60 + second - secondsFromUTC)
     }
 
-    /// The same moment as a clock in UTC shows it.
+    /// The same instant, expressed in UTC.
     package var inUTC: CivilTime {
         CivilTime(secondsSinceEpoch: secondsSinceEpoch, nanosecond: nanosecond)
     }
@@ -109,9 +109,9 @@ package struct CivilTime: Hashable, Sendable {
 
     /// RFC 3339 with `fractionDigits` digits of a second (0 to 9).
     ///
-    /// Kubernetes writes `Time` with none, `MicroTime` with six and token times with nine.
+    /// Kubernetes writes `Time` with no fractional digits, `MicroTime` with six and token times with nine.
     package func rfc3339(fractionDigits: Int) -> String {
-        // Every object and event has times, and writing bytes is much faster than interpolation.
+        // Every object and event has timestamps, so write bytes directly. That is much faster than interpolation.
         var text: [UInt8] = []
         text.reserveCapacity(36)
         func append(_ number: Int, _ width: Int) {

@@ -1,7 +1,7 @@
 /// Arithmetic for numbers that come from outside: manifests, flags, files, the wire.
 ///
-/// Swift's `+`, `-` and `*` end the process when a result does not fit, and Go's wrap around. These
-/// methods clamp the result to the nearest number that fits:
+/// Swift's `+`, `-` and `*` crash on overflow, whereas Go's operators wrap around. These methods clamp the result to
+/// the nearest number that fits:
 /// ```
 ///   Int64.max.addingOrClamped(1)               Int64.max
 ///   (-3).multipliedOrClamped(by: Int.max)      Int.min

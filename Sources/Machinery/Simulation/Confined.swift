@@ -1,8 +1,8 @@
 /// State that only the simulation's one thread may touch, shared without a lock.
 ///
-/// A cluster has one thread, so its objects need no locks; but the compiler cannot know that.
-/// `Confined` turns the rule into a check: every access asserts that the calling thread drives the
-/// simulation (or that nobody does: before the start, or after a run has returned).
+/// A cluster has one thread, so its objects need no locks; but the compiler cannot know that. `Confined` turns the rule
+/// into a check: every access asserts that the calling thread drives the simulation. Any thread passes while there is
+/// no driver, as before the start or after a run has returned.
 ///
 /// ```swift
 /// package final class ProcessTable: Sendable {
@@ -14,9 +14,9 @@
 /// Rules for the caller: use it for state that several tasks read and write *between* two awaits,
 /// like a kernel's tables. Use an `actor` for state with asynchronous operations.
 ///
-/// `Simulation.shutDown` resets each box to its initial value. That value is older than the box and
-/// cannot refer to it, so no reference cycle is left. The initial value lives as long as the box,
-/// so assign a large or short-lived value after creating the box.
+/// `Simulation.shutDown` resets each box to its initial value. That value was created before the box and cannot refer
+/// to the box, so no reference cycle remains. The initial value lives as long as the box, so assign a large or
+/// short-lived value after creating the box.
 @usableFromInline
 package final class Confined<Value>: @unchecked Sendable {
     private let executor: SimulationExecutor

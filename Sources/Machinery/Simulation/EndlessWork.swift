@@ -1,8 +1,8 @@
 /// Reports a livelock: a component whose work keeps creating more work at the same instant.
 ///
-/// The clock moves only when nothing is left to do, so such work would stop it: no timer would fire
-/// and no request would be answered. The simulation therefore limits the jobs per instant
-/// (`Defaults.jobsPerInstant`), then moves the clock in small steps and reports the component.
+/// The clock moves only when nothing is left to do, so such work would stop the clock: no timer would fire and no
+/// request would be answered. The simulation therefore limits the jobs per instant (`Defaults.jobsPerInstant`), then
+/// moves the clock in small steps and reports the component.
 package struct EndlessWork: Sendable, Hashable, CustomStringConvertible {
     package var instant: SimulatedInstant
     /// The controller, or the name of the task.
@@ -37,10 +37,10 @@ struct InstantWork {
         var component: String
         var object: String
     }
-    /// Unit: jobs; the allowance of an instant.
+    /// The most jobs that may run at one instant.
     private let limit: Int
     private var jobs = 0
-    /// The most jobs that an instant has had.
+    /// The highest number of jobs that have run at one instant.
     private(set) var most = 0
     private var isEndless = false
     private var turns: [Turn: Int] = [:]
@@ -57,7 +57,7 @@ struct InstantWork {
     /// Whether the allowance is used up and the cause has not been identified yet.
     var isSuspicious: Bool { !isEndless && jobs >= limit }
 
-    /// How many more jobs run while wake-ups are counted.
+    /// How many more jobs may run before the census of wake-ups ends.
     var censusAllowance: Int { limit + Defaults.jobsOfCensus - jobs }
 
     mutating func add(jobs count: Int) {
@@ -70,7 +70,7 @@ struct InstantWork {
         turns[Turn(component: component, object: object), default: 0] += 1
     }
 
-    /// Resets the allowance, after the clock has moved or when it is not allowed to move.
+    /// Resets the allowance. Called after the clock has moved, or when the clock is not allowed to move.
     mutating func renew() {
         jobs = 0
         if !turns.isEmpty { turns.removeAll(keepingCapacity: true) }
@@ -82,8 +82,8 @@ struct InstantWork {
         isEndless = false
     }
 
-    /// Names the component with the most syncs, or else the task that woke others most often; nil
-    /// if it was already reported.
+    /// Names the component with the most syncs, or else the task that woke other tasks most often. Returns nil if that
+    /// cause was already reported.
     mutating func findCause(
         at instant: SimulatedInstant, tasks: [String: Int]
     ) -> EndlessWork? {

@@ -27,7 +27,7 @@ package enum GoDuration {
         return .nanoseconds(Int64(isNegative ? -total : total))
     }
 
-    /// To the millisecond: `1.234s`, `87ms`, `1m2.5s`.
+    /// Formats a duration to the millisecond: `1.234s`, `87ms`, `1m2.5s`.
     package static func text(_ duration: Duration) -> String {
         let milliseconds = duration.nanoseconds / 1_000_000
         if milliseconds < 1000 { return milliseconds == 0 ? "0s" : "\(milliseconds)ms" }
@@ -44,7 +44,7 @@ package enum GoDuration {
         return "\(minutes / 60)h\(minutes % 60)m\(seconds)s"
     }
 
-    /// To the nanosecond, for what takes less than a minute: `2.746478ms`, `1.5s`, `87µs`.
+    /// Formats a duration of less than a minute to the nanosecond: `2.746478ms`, `1.5s`, `87µs`.
     package static func exactText(_ duration: Duration) -> String {
         let nanoseconds = duration.nanoseconds
         guard

@@ -1,8 +1,8 @@
-/// Why a task acts. Numbers are the ids of entries in the `History`.
+/// The reason why a task acts. A number in a case is the id of an entry in the `History`.
 package enum Cause: Sendable, Hashable {
     case command(Int)
     case reconcile(Int)
-    /// A watch event of `type`, such as `ADDED`, for the write that has this version.
+    /// A watch event of `type`, such as `ADDED`. The event reports the write that has `resourceVersion`.
     case event(type: String, resourceVersion: String)
     /// An informer has listed its objects, at its start or after its watch failed.
     case list
@@ -12,7 +12,7 @@ package enum Cause: Sendable, Hashable {
 }
 
 extension History {
-    /// Builds lines of text when they are asked for.
+    /// A closure that builds lines of text on demand.
     package typealias Lines = @Sendable () -> [String]
 
     /// What a component has compared in one reconcile, in a type that the component defines.
@@ -65,7 +65,7 @@ extension History {
             self.name = name
         }
 
-        /// `pod/web`
+        /// The lowercase kind and the name, such as `pod/web`.
         package var description: String { "\(kind.lowercased())/\(name)" }
     }
 
@@ -80,7 +80,7 @@ extension History {
         package let user: String
         /// The fields that an update changed.
         package let changes: Lines
-        /// The object's value trees before and after; nil where it did not exist.
+        /// The object's value trees before and after the write. A tree is nil if the object did not exist then.
         package let old: (any Sendable)?
         package let new: (any Sendable)?
 

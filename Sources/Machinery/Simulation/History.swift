@@ -26,7 +26,7 @@ package final class History: Sendable {
     /// The id that the next entry gets.
     package var nextID: Int { state.value.firstID + state.value.entries.count }
 
-    /// Whether entries are added; `make bench` turns it off to measure their cost.
+    /// Whether entries are added. `make bench` turns recording off to measure its cost.
     package var isRecording: Bool {
         get { state.value.isRecording }
         set { state.value.isRecording = newValue }
@@ -42,7 +42,7 @@ package final class History: Sendable {
         }
     }
 
-    /// Adds a report whose lines are too costly to build unless somebody reads them.
+    /// Adds a report. Its lines are costly to build, so they are built only when they are read.
     package func attach(_ report: any Report) {
         amend { $0.report = report }
     }
@@ -70,7 +70,7 @@ package final class History: Sendable {
         guard case .reconcile(let id)? = Cause.current, let index = index(of: id),
             case .reconcile(var reconcile) = state.value.entries[index].action
         else { return }
-        // Release the entry's lines, so that they can be changed in place.
+        // Drop the entry's reference to the lines, so that they can be changed without a copy.
         state.value.entries[index].action = .command("")
         change(&reconcile)
         state.value.entries[index].action = .reconcile(reconcile)
@@ -78,8 +78,8 @@ package final class History: Sendable {
 }
 
 extension Simulation {
-    /// Runs `body` as the command `line`, typed on `place`. The command is the cause of all writes
-    /// by `body` and its tasks.
+    /// Runs `body` as the command `line`, typed on `place`. The command is recorded as the cause of all writes that
+    /// `body` and its tasks make.
     package func command<Result>(
         _ line: String, on place: RunPlace = RunPlace(hostname: ""), at terminal: String = "",
         _ body: () async -> Result
@@ -104,7 +104,7 @@ extension Simulation {
         return await Cause.$current.withValue(.reconcile(id)) { await body() }
     }
 
-    /// Runs until an object other than an Event has been written, at most for `limit`.
+    /// Runs until an object other than an Event is written, or until `limit` has passed.
     package func advanceToNextWrite(within limit: Duration) {
         var next = history.nextID
         var isWritten = false

@@ -18,7 +18,7 @@ final class Inventory: Sendable {
 
     private struct Boxes {
         var all: [WeakBox] = []
-        /// The count at which the entries of freed boxes are removed next.
+        /// When the number of boxes reaches this limit, the entries of freed boxes are removed.
         var limit = Defaults.boxesBeforeSweep
     }
 
@@ -43,7 +43,7 @@ final class Inventory: Sendable {
         tasks.withLock { start(name, in: &$0, on: executor, operation) }
     }
 
-    /// Like `start`, for another thread. Returns false after `cancelTasks`, when the task might never run.
+    /// Like `start`, but for other threads. Returns false after `cancelTasks`, because the task might never run.
     func admit(on executor: SimulationExecutor, _ operation: @escaping @Sendable () async -> Void)
         -> Bool
     {

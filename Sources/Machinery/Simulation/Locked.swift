@@ -6,9 +6,9 @@
 
 /// A value behind a lock, for code that runs in a forked copy of the process (`undo`, grading).
 ///
-/// `Mutex` cannot be used there. Each module caches its thread's id at its first use of one, and an
-/// unoptimized build locks with one module's id and unlocks with another's: after a fork they differ,
-/// and the process crashes.
+/// `Mutex` cannot be used after a fork. Each module caches the thread's id when it first uses a `Mutex`. An unoptimized
+/// build locks with the id from one module, and unlocks with the id from another. After a fork the two ids differ, and
+/// the process crashes.
 package final class Locked<Value: Sendable>: @unchecked Sendable {
     /// Allocated separately, because a mutex must keep its address.
     private let mutex = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
@@ -25,7 +25,7 @@ package final class Locked<Value: Sendable>: @unchecked Sendable {
         mutex.deallocate()
     }
 
-    /// Calls `body` with the value while no other thread can. `body` must not take this lock again.
+    /// Calls `body` with the value while holding the lock. `body` must not take this lock again.
     package func withLock<Result>(_ body: (inout Value) -> Result) -> Result {
         pthread_mutex_lock(mutex)
         defer { pthread_mutex_unlock(mutex) }

@@ -1,7 +1,7 @@
 /// An unbounded queue from any task of the cluster to one reader.
 ///
-/// Much cheaper than `AsyncStream` (a woken reader costs a continuation, not 27 µs). Every watch
-/// event passes through one, so its methods are inlined: generic code takes several times as long.
+/// Waking the reader costs only a continuation, whereas `AsyncStream` takes 27 µs. Every watch event passes through a
+/// mailbox, so the methods are inlined; generic code would be several times slower.
 @usableFromInline
 package final class Mailbox<Element: Sendable>: Sendable {
     /// `items[head...]` have not been read yet.

@@ -1,12 +1,12 @@
 /// Marks work that reads the cluster and must not change what later commands show.
 ///
-/// The API server neither counts nor audits its requests, and its random numbers and local ports
-/// come from separate sources.
+/// The API server neither counts nor audits a peek's requests. A peek also gets its random numbers and local ports from
+/// separate sources.
 package enum Peek: Sendable {
-    /// A check that a replay repeats: the one after each command.
+    /// The check after each command, which a replay repeats.
     case recorded
-    /// A check that a replay omits: the prompt runs these while the learner is idle. It must not
-    /// even change what a recorded check finds.
+    /// A check that the prompt runs while the learner is idle. A replay omits this check, so the check must not affect
+    /// anything, not even the result of a recorded check.
     case unrecorded
 
     /// The current task's kind of peek; nil for all other work.

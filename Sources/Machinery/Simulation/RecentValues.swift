@@ -1,7 +1,7 @@
 /// A dictionary that evicts entries that were not used recently.
 ///
-/// It has two generations. An entry that is used moves to the young one. When that is full, it
-/// replaces the old one. So at least `capacity` values are kept, and at most twice as many.
+/// An entry that is used moves to the young generation. When the young generation is full, it replaces the old
+/// generation. So at least `capacity` values are kept, and at most twice as many.
 package struct RecentValues<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private let capacity: Int
     private var young: [Key: Value] = [:]

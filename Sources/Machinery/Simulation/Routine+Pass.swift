@@ -1,10 +1,10 @@
 extension Routine {
-    /// The pass for which the current task works, if any. Tasks that a pass starts work for it until the pass ends.
+    /// The current task's pass, if any. A task that is started during a pass belongs to that pass until the pass ends.
     package static var pass: Pass? { Pass.inherited.flatMap { $0.isRunning ? $0 : nil } }
 
-    /// Runs `body`. Its writes of the kind `write` do not count as changes, because every pass makes them.
+    /// Runs `body`. Writes of the kind `write` in `body` are not treated as changes, because every pass makes them.
     ///
-    /// Skipped passes lack these writes. Use it only for renewals, and for the log lines of a probe.
+    /// Skipped passes do not make these writes. Use this method only for renewals, and for the log lines of a probe.
     package static func repeating<Result, Failure>(
         _ write: Write, _ body: () async throws(Failure) -> Result
     ) async throws(Failure) -> Result {
@@ -26,11 +26,11 @@ extension Routine {
     /// Consecutive passes that were skipped.
     package struct Skipped: Sendable, Equatable {
         package var count: Int
-        /// When the last of them was due.
+        /// When the last skipped pass was due.
         package var last: SimulatedInstant
     }
 
-    /// One pass of a routine. The latest pass also represents the skipped passes after it.
+    /// One pass of a routine. The latest pass also stands for any later passes that are skipped.
     package final class Pass: Sendable {
         @TaskLocal fileprivate static var inherited: Pass?
 
@@ -52,21 +52,21 @@ extension Routine {
             state = Confined(simulation, State())
         }
 
-        /// Registers an effect that skipped passes must also have, such as counting. The effect
-        /// must not start or wake a task.
+        /// Registers an effect that skipped passes must also have, such as incrementing a counter. The effect must not
+        /// start or wake a task.
         package func onSkip(_ effect: @escaping @Sendable (Skipped) -> Void) {
             state.value.effects.append(effect)
         }
 
-        /// Declares that a pass at `instant` or later may act differently, for example because a certificate ends.
+        /// Declares that a pass at `instant` or later may act differently, for example because a certificate expires.
         package func holds(until instant: SimulatedInstant) {
             state.value.repeatsUntil = min(state.value.repeatsUntil, instant)
         }
 
-        /// Declares that the next pass may act differently, so that it is not skipped.
+        /// Prevents the next pass from being skipped, by declaring that it may act differently.
         package func preventSkipping() { holds(until: .distantPast) }
 
-        /// Runs `body` as a part of this pass. A server answers the requests of a pass in this way.
+        /// Runs `body` as a part of this pass. Servers use this to answer the requests that the pass sends.
         package func adopting<Result>(_ body: () async -> Result) async -> Result {
             await Self.$inherited.withValue(self) { await body() }
         }
@@ -77,7 +77,7 @@ extension Routine {
         /// Whether the pass has made a write inside `Routine.repeating`.
         var hasWritten: Bool { state.value.hasWritten }
 
-        /// Returns whether every pass makes `write`. If so, sets `hasWritten`.
+        /// Returns whether `write` is the kind of write that every pass repeats. If so, sets `hasWritten`.
         func recordIfRepeated(_ write: Write) -> Bool {
             guard repeatedWrite == write else { return false }
             state.value.hasWritten = true

@@ -35,7 +35,7 @@ extension Routine {
             return period * Double.random(in: 1..<1 + jitter.share, using: &generator)
         }
 
-        /// Skips the passes in `due..<end`. Returns them and the time of the next pass, or nil if there are none.
+        /// Skips the passes in `due..<end`. Returns those passes and the time of the next pass; nil if none is skipped.
         mutating func skip(from due: SimulatedInstant, to end: SimulatedInstant)
             -> (skipped: Skipped, next: SimulatedInstant)?
         {
@@ -43,7 +43,7 @@ extension Routine {
             var skipped = Skipped(count: 0, last: due)
             var instant = due
             if due.duration(to: end) > period * cycleLength {
-                // A whole cycle leaves the generator where it was.
+                // After a whole cycle of pauses, the generator is back in the same state.
                 let cycle =
                     (0..<cycleLength).reduce(0) { sum, _ in
                         sum.addingOrClamped(next().nanoseconds)

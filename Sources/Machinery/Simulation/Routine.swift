@@ -1,29 +1,29 @@
 /// A periodic loop, such as the renewal of a Lease, whose passes the simulation may skip (`Steadiness`).
 ///
-/// A routine is *settled* if its latest pass began after the cluster's latest change, and returned `repeats`. Only
-/// the passes of a settled routine are skipped. The routine then resumes at the same instants as if they had run.
+/// A routine is *settled* if its latest pass began after the cluster's latest change, and returned `repeats`. Only the
+/// passes of a settled routine are skipped. After skipping, the routine continues on its original schedule.
 ///
 /// A loop that waits with `Simulation.sleep` is never skipped.
 package final class Routine: Sendable {
     /// What a routine does, which decides when its passes may be skipped.
     package enum Kind: Sendable {
-        /// Stores a timestamp or a measurement that others read. It is skipped only in a steady
-        /// cluster, and resumes before the polls do.
+        /// Stores a timestamp or a measurement that other loops read. A renewal is skipped only in a steady cluster,
+        /// and resumes before the polls do.
         case renewal
-        /// May read what renewals store. It is skipped only in a steady cluster.
+        /// May read the values that renewals store. A poll is skipped only in a steady cluster.
         case poll
-        /// Reads nothing that renewals store. If its pass has written nothing, it is skipped until the next change,
-        /// even while a person is watching.
+        /// Reads nothing that renewals store. If the latest pass wrote nothing, further passes are skipped until the
+        /// next change, even while a person is watching.
         case check
     }
 
-    /// What a pass predicts about the next pass. A write during the pass counts as a change, whatever the outcome.
+    /// What a pass predicts about the next pass. Regardless of the outcome, a write during the pass is a change.
     package enum Outcome: Sendable, Equatable {
         /// The pass has failed, or has changed a value in memory that another loop reads.
         case changed
         /// The pass has changed nothing, but the next one may.
         case undecided
-        /// Until the cluster changes, each pass will do the same as this one.
+        /// Until the cluster changes, each later pass will behave like this pass.
         case repeats
         /// Like `repeats`, but only for passes before this instant.
         case repeatsUntil(SimulatedInstant)
@@ -33,7 +33,7 @@ package final class Routine: Sendable {
         let number: UInt64
         var pauses: Pauses
         var lastPass: Pass?
-        /// The instant from which the next pause counts; nil before the first pass.
+        /// The instant at which the next pause starts; nil before the first pass.
         var pauseStart: SimulatedInstant?
         /// Computed on first use.
         var nextPass: SimulatedInstant?
@@ -45,10 +45,10 @@ package final class Routine: Sendable {
     private let simulation: Simulation
     private let state: Confined<State>
 
-    /// The `period` counts from the start of a pass, or from its end if its outcome is `changed`.
+    /// The `period` is measured from the start of a pass. If the pass returns `changed`, it is measured from the end.
     ///
-    /// - Parameter retention: How long the routine keeps its results, as Prometheus does. Such a routine is skipped only
-    ///   in a jump, and resumes this long before the next timer.
+    /// - Parameter retention: How long the routine keeps its results, as Prometheus does. A routine with a retention is
+    ///   skipped only in a jump, and resumes this long before the next timer.
     package init(
         _ simulation: Simulation, _ kind: Kind = .poll, every period: Duration,
         jitter: Jitter? = nil, retention: Duration = .zero
@@ -62,7 +62,7 @@ package final class Routine: Sendable {
             simulation, State(number: number, pauses: Pauses(period: period, jitter: jitter)))
     }
 
-    /// A pass may set another period.
+    /// The routine's period. A pass may change it.
     package var period: Duration {
         get { state.value.pauses.period }
         set { state.value.pauses.period = newValue }
@@ -76,7 +76,7 @@ package final class Routine: Sendable {
 
     /// Runs one pass, for loops that cannot use `run`.
     package func runPass(_ body: () async -> Outcome) async {
-        // A metrics scrape reads counters, so first apply the skipped checks to them.
+        // A metrics scrape reads counters, so first add the effects of the skipped checks to those counters.
         if kind == .renewal { simulation.countSkippedChecks() }
         let pass = Pass(simulation)
         let outcome = await pass.adopting(body)
@@ -103,7 +103,7 @@ package final class Routine: Sendable {
         try await simulation.sleep(until: nextPass, .pass(self))
     }
 
-    /// Waits for the next pass of a loop that acts differently only after a change.
+    /// Settles the routine and waits for the next pass. Use this if a loop acts differently only after a change.
     ///
     /// - Throws: `CancellationError` as soon as the task is cancelled.
     package func awaitNextLook() async throws(CancellationError) {
@@ -116,10 +116,10 @@ package final class Routine: Sendable {
 
     // MARK: - Skipping
 
-    /// How many routines the simulation had before this one.
+    /// The number of routines that the simulation created before this one.
     var number: UInt64 { state.value.number }
 
-    /// The first instant at which a pass may act differently; in the past unless the routine is settled.
+    /// The first instant at which a pass may act differently. For an unsettled routine, this instant is in the past.
     var settledUntil: SimulatedInstant {
         guard let pass = state.value.lastPass, !simulation.hasChanged(since: pass.start) else {
             return .distantPast
@@ -130,10 +130,10 @@ package final class Routine: Sendable {
     /// Whether this is a check whose latest pass wrote nothing.
     var leavesNoTrace: Bool { kind == .check && state.value.lastPass?.hasWritten == false }
 
-    /// How long before the next timer all routines must resume, so that this routine's results are current.
+    /// How long before the next timer all routines must resume, so that this routine's results are up to date.
     var lead: Duration { max(retention, kind == .renewal ? period : .zero) }
 
-    /// Moves `nextPass` to `end` or later. Returns the passes that this skips, if there are any.
+    /// Moves `nextPass` to `end` or later. Returns the skipped passes, if there are any.
     func skipPasses(before end: SimulatedInstant) -> Skipped? {
         guard let (skipped, next) = state.value.pauses.skip(from: nextPass, to: end) else {
             return nil

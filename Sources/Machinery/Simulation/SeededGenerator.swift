@@ -1,7 +1,7 @@
 /// A small, fast random number generator whose output depends only on its seed.
 ///
-/// Source: S. Vigna, splitmix64. Not for secrets that guard a real socket. A lab's keys are drawn from
-/// it on purpose, because a lab must print the same bytes on every machine.
+/// Source: S. Vigna, splitmix64. Do not use this generator for secrets that guard a real socket. Labs draw their keys
+/// from it on purpose, because a lab must print the same bytes on every machine.
 package struct SeededGenerator: RandomNumberGenerator, Sendable {
     private var state: UInt64
 
@@ -96,7 +96,7 @@ package final class RandomStream: Sendable {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// `length` characters for a generated name, without vowels or digits that look like letters.
+    /// `length` characters for a generated name, excluding vowels and any digits that look like letters.
     ///
     /// Upstream: kubernetes apimachinery/pkg/util/rand `SafeEncodeString`'s alphabet.
     package func nameSuffix(_ length: Int = 5) -> String {

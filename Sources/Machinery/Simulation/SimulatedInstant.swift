@@ -4,7 +4,7 @@
 /// and durations to 292 years, as in Go's `time.Since`. No arithmetic on instants and durations
 /// traps.
 package struct SimulatedInstant: InstantProtocol, Hashable, Sendable, Codable {
-    /// Unit: nanoseconds since the Unix epoch. Good until the year 2262.
+    /// The nanoseconds since the Unix epoch. The range ends in the year 2262.
     package var nanosecondsSinceEpoch: Int64
 
     /// The latest representable instant.
@@ -47,12 +47,12 @@ package struct SimulatedInstant: InstantProtocol, Hashable, Sendable, Codable {
 }
 
 extension Duration {
-    /// The duration in whole nanoseconds; what lies beyond 292 years is clamped.
+    /// The duration in whole nanoseconds, clamped to 292 years.
     package var nanoseconds: Int64 {
         Int64(clamping: attoseconds / 1_000_000_000)
     }
 
-    /// The duration as a fraction of seconds, for ratios and display.
+    /// The duration in fractional seconds, for ratios and display.
     package var inSeconds: Double {
         Double(components.seconds) + Double(components.attoseconds) / 1e18
     }

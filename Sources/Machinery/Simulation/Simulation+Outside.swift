@@ -10,7 +10,7 @@
 extension Simulation {
     /// Runs `body` on threads outside the simulation, while the cluster's time stands still.
     ///
-    /// `body` must end in bounded real time. It is cancelled when the calling task is.
+    /// `body` must end in bounded real time. Cancelling the calling task also cancels `body`.
     package func outside<Answer: Sendable>(
         on executor: (any TaskExecutor)? = nil,
         _ body: @escaping @Sendable () async -> Answer
@@ -31,7 +31,7 @@ extension Simulation {
 
     /// Stops the cluster's clock until every call is matched by a `releaseTime`.
     ///
-    /// Order: The caller must release the clock within bounded real time.
+    /// The caller must release the clock within bounded real time.
     package func holdTime() { changeHolds(by: 1) }
 
     package func releaseTime() { changeHolds(by: -1) }

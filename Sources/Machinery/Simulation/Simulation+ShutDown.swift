@@ -1,12 +1,12 @@
-/// The end of a simulation, after which its memory can be freed.
+/// Shuts a simulation down, so that its memory can be freed.
 ///
 /// ```
 ///   cancel all tasks ──▶ run jobs until none is left ──▶ give each `Confined` its first value
 /// ```
-/// A suspended task holds all that it uses, and components refer to each other. Without
-/// `shutDown`, a simulation is therefore never freed.
+/// A suspended task retains everything that it uses, and components refer to each other. Without `shutDown`, a
+/// simulation is therefore never freed.
 extension Simulation {
-    /// Whether `shutDown` has begun. Code that shows or stores something outside must then do nothing.
+    /// Whether `shutDown` has begun. If so, code must not show or store anything outside the simulation.
     package var isShutDown: Bool { executor.inventory.isClosed }
 
     /// How many tasks have been started and have not ended; child tasks are not counted.
@@ -14,10 +14,10 @@ extension Simulation {
 
     /// Ends all tasks and breaks all reference cycles. The clock keeps its time.
     ///
-    /// A task that starts meanwhile starts cancelled. A task that still runs after
-    /// `Defaults.shutdownJobsPerTask` jobs for each task is abandoned and stays in `taskCount`.
+    /// New tasks are cancelled at once. The shutdown runs at most `Defaults.shutdownJobsPerTask` jobs per task. Tasks
+    /// that have not ended by then are abandoned, and stay in `taskCount`.
     ///
-    /// Order: The owner calls it, never a task. Afterwards nothing of the simulation may be used.
+    /// Only the owner may call this method, never a task. Afterwards, no part of the simulation may be used.
     package func shutDown() {
         guard !isShutDown else { return }
         precondition(!executor.isDriving, "a simulation cannot be shut down while it is driven")
@@ -38,10 +38,10 @@ extension Simulation {
         }
     }
 
-    /// The error of a wait in a cancelled task.
+    /// Returns the error to throw when a cancelled task tries to wait.
     ///
-    /// During a shutdown the task yields first. A loop that ignores the error would otherwise never
-    /// suspend, and so block the driver.
+    /// During a shutdown, the task yields first. Otherwise a loop that ignores the error would never suspend, and would
+    /// block the driver.
     func cancellation() async -> CancellationError {
         if isShutDown { await yield() }
         return CancellationError()

@@ -4,11 +4,11 @@ extension Simulation {
 
     // MARK: - Suspending
 
-    /// Returns true, and keeps `timer` out of the queue, if it belongs to a settled check that writes nothing.
+    /// If `timer` belongs to a settled check that writes nothing, keeps the timer out of the queue and returns true.
     func suspendIfSettled(_ timer: Timer) -> Bool {
         guard case .pass(let routine) = timer.purpose, skipsPeriodicWork, routine.leavesNoTrace
         else { return false }
-        // The check resumes before the next timer, so that this timer's task finds the same state as without skipping.
+        // Resume the check before the next timer fires, so that skipping does not affect what the timer's task sees.
         let nextTimer = state.value.timers.firstOrdinary()?.instant
         let resumeAt = min(
             routine.settledUntil,
@@ -19,7 +19,7 @@ extension Simulation {
         return true
     }
 
-    /// Makes the cluster steady if it can be. The driver calls this at the end of an instant.
+    /// Makes the cluster steady if possible. The driver calls this at the end of an instant.
     func reviewSteadiness() {
         guard !executor.hasReadyJobs, exchange(&state.value.steadiness.needsReview, with: false),
             skipsPeriodicWork, now > state.value.steadiness.attendedUntil,
@@ -56,7 +56,7 @@ extension Simulation {
 
     // MARK: - Resuming
 
-    /// Resumes the routines whose `resumeAt` has come.
+    /// Resumes each routine whose `resumeAt` time has been reached.
     func resumeDueRoutines() {
         var due: [Suspension] = []
         for suspension in state.value.steadiness.takeSuspensions() {
@@ -108,7 +108,8 @@ extension Simulation {
             })
     }
 
-    /// Order: by the time of each routine's last skipped pass, because one routine's effect may undo another's.
+    /// Applies the effects of the skipped passes. The routines are ordered by the time of their last skipped pass,
+    /// because one routine may undo the effect of another.
     private func applySkippedPasses(of suspensions: [Suspension]) {
         let all = suspensions.compactMap { suspension in
             suspension.routine.skipPasses(before: now).map {

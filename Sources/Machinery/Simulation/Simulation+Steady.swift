@@ -1,4 +1,4 @@
-/// Notifications from tasks and the driver, which decide the passes that may be skipped (`Steadiness`).
+/// Notifications from tasks and the driver. They determine which passes may be skipped (`Steadiness`).
 extension Simulation {
     /// Suspends the calling task until `end`. Nobody watches the cluster meanwhile, so it may become steady at once.
     ///
@@ -8,7 +8,7 @@ extension Simulation {
         state.value.steadiness.jumps += 1
         defer {
             state.value.steadiness.jumps -= 1
-            // A jump that is cancelled may end in a steady cluster.
+            // If the jump is cancelled, the cluster may still be steady.
             noteChange()
             state.value.steadiness.attendedUntil = max(
                 attendedUntil, now.advanced(by: Defaults.attentionTime))
@@ -20,11 +20,11 @@ extension Simulation {
     package func noteInput() {
         noteChange()
         state.value.steadiness.attendedUntil = now.advanced(by: Defaults.attentionTime)
-        // A check that is due at this instant comes before the input, as it would if it had not been suspended.
+        // Run the checks that are due now before handling the input. Unsuspended checks would also run first.
         advance(to: max(now, state.value.steadiness.caughtUpAt))
     }
 
-    /// Records a change, so that each routine has a pass before it is skipped again. Call it where the state is stored.
+    /// Records a change, so that each routine runs once before it is skipped again. Call this where state is stored.
     package func noteChange() {
         guard Peek.current != .unrecorded else { return }
         state.value.steadiness.lastChange = now
@@ -32,7 +32,7 @@ extension Simulation {
         if !state.value.steadiness.suspensions.isEmpty { resumeAfterChange() }
     }
 
-    /// Records a write of a task as a change, unless the task's pass repeats it (`Routine.repeating`).
+    /// Records a task's write as a change, unless every pass makes that write (`Routine.repeating`).
     ///
     /// A write by the driver does not count, because a replay may omit it. The driver calls `noteInput` instead.
     package func noteWrite(_ write: Routine.Write) {
@@ -49,7 +49,7 @@ extension Simulation {
         state.value.steadiness.suspensions.contains { !$0.routine.leavesNoTrace }
     }
 
-    /// Whether the passes of a `Routine` may be skipped; tests compare both ways.
+    /// Whether the passes of a `Routine` may be skipped. Tests compare the results with and without skipping.
     package var skipsPeriodicWork: Bool {
         get { state.value.steadiness.isEnabled }
         set {

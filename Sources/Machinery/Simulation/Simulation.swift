@@ -9,7 +9,7 @@
 ///
 /// **Invariants**
 /// 1. Time moves only when no job is ready, or when an instant does not end (`EndlessWork`).
-/// 2. Timers of one instant fire in the order in which they were set, and those of routines last.
+/// 2. Timers of one instant fire in the order in which they were set. The timers of routines fire last.
 /// 3. Time stands still during a call to the outside world (`outside`).
 /// 4. A run's output depends only on the seed, and on outside input and its timing. The exception
 ///    is a simulation that `hasRealSecrets`.
@@ -29,7 +29,7 @@ package final class Simulation: Sendable {
     package let trail: Trail
     package let gaps: GapLog
     package let reconciles: ReconcileGate
-    /// The contents of the files of all machines and containers.
+    /// Counts the bytes in the files of all machines and containers.
     package let fileBytes = ByteBudget()
     let executor = SimulationExecutor()
     struct State {
@@ -83,7 +83,7 @@ package final class Simulation: Sendable {
 
     /// Starts a task of the cluster. `name` is the task's name, as debuggers show it.
     ///
-    /// This is the only way to start one: a bare `Task {}` would leave the executor.
+    /// This is the only way to start a task: a bare `Task {}` would leave the executor.
     @discardableResult
     package func spawn(
         _ name: String, _ operation: @escaping @Sendable () async -> Void
@@ -97,7 +97,7 @@ package final class Simulation: Sendable {
         _ operation: @escaping @Sendable () async -> Success
     ) -> Task<Success, Never> {
         if case .reconcile? = Cause.current {
-            // A kubelet's sync starts a container, but is not the `Cause` of what its program does.
+            // A kubelet's sync starts a container, but is not the `Cause` of what the container's program does.
             return Cause.$current.withValue(nil) { spawn(name, returning: Success.self, operation) }
         }
         return executor.inventory.start(name, on: executor, operation)
@@ -146,14 +146,14 @@ package final class Simulation: Sendable {
 
     /// The processor time of all foreground commands since the start.
     ///
-    /// Where no user can press Ctrl-C, the driver limits a command by this time. `sleep` uses none.
+    /// If no user can press Ctrl-C, the driver limits a command by this time. `sleep` uses no processor time.
     package var workTime: Duration { state.value.workTime }
 
     /// Stops the whole cluster until the driver has an answer, such as the text from an editor.
     ///
-    /// `ask` receives the function that delivers the answer. Until then, `advance` returns at once.
-    /// The calling task then continues before any other task, so the run has the same order as a
-    /// replay that knows the answer and does not stop. Do not use this method during `run`.
+    /// `ask` receives the function that delivers the answer. Until then, `advance` returns at once. The calling task
+    /// then continues before any other task, so tasks run in the same order as in a replay, which knows the answer and
+    /// does not stop. Do not use this method during `run`.
     package func standStill<Answer: Sendable>(
         _ ask: (_ deliver: @escaping @Sendable (Answer) -> Void) -> Void
     ) async -> Answer {
@@ -161,7 +161,7 @@ package final class Simulation: Sendable {
             executor.halt()
             ask { [self] answer in
                 let resumed = executor.proceed { continuation.resume(returning: answer) }
-                // A replay does not suspend here, so the job that resumes must not count.
+                // A replay does not suspend here, so do not count the job that resumes the task.
                 state.value.work.add(jobs: -resumed)
                 state.value.jobs -= resumed
             }
@@ -206,9 +206,9 @@ package final class Simulation: Sendable {
 
     // MARK: - For the driver
 
-    /// Runs `body` as a task of the cluster, advancing time at full speed until it is done.
+    /// Runs `body` as a task of the cluster, and advances time at full speed until `body` is done.
     ///
-    /// The rest of the cluster stands still when this returns and goes on with the next run.
+    /// When this method returns, the rest of the cluster pauses until the next run.
     ///
     /// - Throws: What `body` throws; `SimulationStalled` if nothing can ever happen again, or if
     ///   `limit` of the cluster's time passes first.
@@ -219,7 +219,7 @@ package final class Simulation: Sendable {
         try run(limit: limit, unless: { false }, body)
     }
 
-    /// This variant cancels `body` and throws `SimulationStalled` as soon as `isGivenUp`.
+    /// Like the other `run`, but cancels `body` and throws `SimulationStalled` as soon as `isGivenUp` returns true.
     ///
     /// `isGivenUp` is asked only at the end of an instant, so a replay can give up at the same point.
     package func run<Success: Sendable>(
@@ -271,11 +271,10 @@ package final class Simulation: Sendable {
 
     /// Runs everything that is due up to `instant`, or until `isReached`, and returns.
     ///
-    /// When `isDone` ends it early, the clock stays where it was at that moment. In the middle of
-    /// endless work it stays at the last step before `instant`. With `admittingOnce`, outside jobs
-    /// are admitted only once, at `instant`. A request then never runs in the past, and a flood of
-    /// requests cannot starve the cluster's own work. Such a call never waits: while `isTimeHeld`
-    /// it returns with the clock unmoved.
+    /// If the call ends early, the clock stays where it was at that moment. During endless work, the clock stays at the
+    /// last step before `instant`. With `admittingOnce`, outside jobs are admitted only once, at `instant`. A request
+    /// then never runs in the past, and a flood of requests cannot starve the cluster's own work. With `admittingOnce`,
+    /// the call also never waits: if `isTimeHeld`, it returns without moving the clock.
     package func advance(
         to instant: SimulatedInstant, admittingOnce: Bool = false, until isReached: () -> Bool
     ) {
@@ -285,7 +284,7 @@ package final class Simulation: Sendable {
             defer { checkpoint() }
             if !admittingOnce { executor.admitArrivals() }
             while true {
-                // While time is held, admit outside jobs: one of them is the awaited answer.
+                // While time is held, admit outside jobs, because one of them delivers the awaited answer.
                 runInstant(admitting: !admittingOnce || isTimeHeld, until: isDone)
                 if isDone() { return }
                 if isTimeHeld {
@@ -326,7 +325,7 @@ package final class Simulation: Sendable {
         return false
     }
 
-    /// How many jobs have run since the start. It measures what a replay costs, and is the same on every machine.
+    /// How many jobs have run since the start. The number measures a replay's cost, and is the same on every machine.
     package var jobs: Int { state.value.jobs }
 
     /// How many objects, watchers and nodes the components have examined, for scalability tests.
@@ -364,19 +363,19 @@ package final class Simulation: Sendable {
         state.value.onCheckpoint = handler
     }
 
-    /// Sets the handler that runs when a thread other than the driver makes a task ready. It runs
-    /// on that thread. While there is no driver, every thread counts.
+    /// Sets the handler that runs when a thread other than the driver makes a task ready. The handler runs on that
+    /// thread. While there is no driver, any thread that makes a task ready triggers the handler.
     package func onForeignWork(_ wake: (@Sendable () -> Void)?) { executor.onForeignJob(wake) }
 
     /// Starts a task of the cluster from any thread. This is how outside input arrives.
     ///
-    /// Once `shutDown` has begun it starts none and returns false; the caller must then not wait for the task.
+    /// After `shutDown` has begun, the method starts no task and returns false. The caller must then not wait.
     @discardableResult
     package func inject(_ operation: @escaping @Sendable () async -> Void) -> Bool {
         executor.inventory.admit(on: executor, operation)
     }
 
-    /// Whether an answer of the outside world is awaited.
+    /// Whether the simulation is waiting for an answer from the outside world.
     package var isTimeHeld: Bool { state.value.pendingAnswers > 0 }
 
     func changeOutsideSources(by difference: Int) { state.value.outsideSources += difference }

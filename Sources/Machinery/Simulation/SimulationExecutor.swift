@@ -3,8 +3,8 @@ import Synchronization
 
 /// The run queue of one cluster. All tasks of the cluster run here, one at a time.
 ///
-/// Jobs run in the order in which they were made ready; task priorities are ignored, because an
-/// order that depends on them would have to be explained to every reader of a trace.
+/// Jobs run in the order in which they were made ready; task priorities are ignored, because an order that depends on
+/// priorities would make traces hard to follow.
 ///
 /// **Invariants**
 /// 1. At most one thread runs jobs at any time (`driver`).
@@ -22,7 +22,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         var wake: (@Sendable () -> Void)?
         /// How often each task has woken another, by task name; nil while no census is running.
         var census: [String: Int]?
-        /// The name of the driver's own task, if any. That task is current between jobs.
+        /// The name of the driver's own task, if any. Between jobs, that task is the current task.
         var driverName: String?
         var isStopped = false
     }
@@ -56,7 +56,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         wake?()
     }
 
-    /// Sets the handler that runs when a thread other than the driver adds a job, on that thread.
+    /// Sets the handler that runs when a thread other than the driver adds a job. It runs on that thread.
     func onForeignJob(_ wake: (@Sendable () -> Void)?) {
         state.withLock { $0.wake = wake }
     }
@@ -65,7 +65,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
     /// time has passed.
     func awaitForeignJob(atMost limit: Duration = .seconds(1)) {
         isAwaited.store(true, ordering: .releasing)
-        // A job added before the flag was visible sent no signal, so check again.
+        // A job that was added before the flag became visible did not send a signal, so check again.
         if state.withLock({ $0.ready.isEmpty && $0.arrivals.isEmpty }) {
             _ = arrival.wait(
                 timeout: .now() + .nanoseconds(Int(min(limit, .milliseconds(50)).nanoseconds)))
@@ -81,7 +81,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
     /// Asks the driver to run no further job until `proceed` is called.
     func halt() { halted.store(true, ordering: .relaxed) }
 
-    /// Ends a halt. The jobs that `wake` makes ready run before all other jobs. Returns their number.
+    /// Ends a halt. The jobs that `wake` makes ready run first. Returns the number of those jobs.
     func proceed(after wake: () -> Void) -> Int {
         let others = state.withLock { exchange(&$0.ready, with: []) }
         drive(wake)
@@ -101,7 +101,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         return identity == 0 || identity == currentThreadIdentity()
     }
 
-    /// Makes the calling thread the driver for the length of `body`.
+    /// Makes the calling thread the driver while `body` runs.
     func drive<Result>(_ body: () throws -> Result) rethrows -> Result {
         let identity = currentThreadIdentity()
         let previous = driver.exchange(identity, ordering: .acquiringAndReleasing)
@@ -122,7 +122,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
     /// Whether any jobs are ready, not counting outside jobs that have not been admitted.
     var hasReadyJobs: Bool { state.withLock { !$0.ready.isEmpty } }
 
-    /// Counts from now on which tasks make others ready.
+    /// Starts counting how often each task makes another task ready.
     func beginCensus() {
         state.withLock { state in
             if state.census == nil {

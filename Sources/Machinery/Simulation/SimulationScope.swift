@@ -23,12 +23,12 @@ package final class SimulationScope: Sendable {
 
     func add(_ simulation: Simulation) { simulations.withLock { $0.append(simulation) } }
 
-    /// Releases a simulation that its owner has shut down, so that it can be freed.
+    /// Removes a simulation from the scope after its owner has shut it down, so that its memory can be freed.
     func remove(_ simulation: Simulation) {
         simulations.withLock { $0.removeAll { $0 === simulation } }
     }
 
-    /// Shuts down the simulations, newest first. Order: after their drivers have stopped.
+    /// Shuts down the simulations, newest first. Their drivers must have stopped before this call.
     package func shutDown() {
         while let simulation = simulations.withLock({ $0.popLast() }) { simulation.shutDown() }
     }

@@ -1,8 +1,8 @@
-/// The state with which the simulation decides to skip the passes of a `Routine`.
+/// The state that the simulation uses to decide whether to skip the passes of a `Routine`.
 ///
-/// A *change* is an input, a write, the start or end of a process, or a timer that was set at the instant of a change.
+/// A *change* is an input, a write, a process's start or end, or the firing of a timer set at the instant of a change.
 /// Only settled routines are skipped, and each change unsettles them all. The cluster is *steady* while it skips
-/// renewals and polls. That happens only if nobody is watching, and ends before the next timer or pass that must run:
+/// renewals and polls. That happens only while nobody is watching, and ends before the next required timer or pass:
 ///
 /// ```
 ///   change                                                                         next timer

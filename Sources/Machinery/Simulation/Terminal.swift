@@ -1,8 +1,7 @@
 /// The user's terminal: reads typed lines, shows output, and delivers Ctrl-C.
 ///
-/// One terminal is shared by a shell, the program it runs in the foreground, and the shell inside a
-/// container that this program may have opened (`kubectl exec -it`). Each reader supplies its own
-/// prompt; Ctrl-C goes to the foreground program.
+/// One terminal is shared by a shell, the program it runs in the foreground, and any shell that this program has opened
+/// inside a container (`kubectl exec -it`). Each reader supplies its own prompt; Ctrl-C goes to the foreground program.
 ///
 /// Implementations: the prompt (GNU readline), a transcript being replayed, a WebSocket.
 package protocol Terminal: Sendable {
@@ -17,7 +16,7 @@ package protocol Terminal: Sendable {
 
     /// Shows `prompt` and reads a line, without its newline; nil on Ctrl-D.
     ///
-    /// - Throws: `.interrupted` on Ctrl-C while the line is typed, `.cancelled` if the task is.
+    /// - Throws: `.interrupted` on Ctrl-C while the line is typed, `.cancelled` if the task is cancelled.
     func readLine(prompt: String) async throws(TerminalReadError) -> String?
 
     /// Like `readLine(prompt:)`, for the prompt of a shell that runs in a real container.
@@ -69,7 +68,7 @@ package enum TerminalReadError: Error, Sendable {
     case cancelled
 }
 
-/// A stack of Ctrl-C handlers, with the foreground program's on top.
+/// A stack of Ctrl-C handlers. The foreground program's handler is on top.
 package final class InterruptStack: Sendable {
     private struct State {
         var nextToken = 0

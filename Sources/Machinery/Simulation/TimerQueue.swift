@@ -1,7 +1,7 @@
 import HeapModule
 
-/// Timers in the order in which they fire: by instant, then by the order in which they were set. The timers of routines
-/// come last, the oldest routine first, so their order does not depend on skipped passes.
+/// Timers in firing order: by instant, then by the order in which they were set. Within an instant, the timers of
+/// routines come last, starting with the oldest routine, so their order does not depend on skipped passes.
 struct TimerQueue {
     struct Entry: Comparable {
         var instant: SimulatedInstant
@@ -16,7 +16,7 @@ struct TimerQueue {
         }
     }
 
-    /// The timers before which a steady cluster has to wake.
+    /// The ordinary timers. A steady cluster must resume before any of them fires.
     private var ordinary = Heap<Entry>()
     /// The timers of routines and of unrecorded peeks.
     private var others = Heap<Entry>()
@@ -70,7 +70,7 @@ struct TimerQueue {
     }
 }
 
-/// One sleeping task; ends once, either because its time has come or because it was cancelled.
+/// The timer of one sleeping task. It ends exactly once, when it fires or is cancelled.
 ///
 /// Only the driving thread touches it. It does not use `Confined`, which would allocate a second
 /// object for each wait.
@@ -83,14 +83,14 @@ final class Timer: @unchecked Sendable {
 
     /// What the task waits for.
     enum Purpose {
-        /// A task set the timer at the instant of a change. Its firing is a change too, because the
+        /// A task set the timer at the instant of a change. When the timer fires, that is a change too, because the
         /// task may update its state.
         case afterChange
         /// Any other wait, such as the latency of a renewal. Its firing is not a change.
         case wait
         /// The next pass of a routine.
         case pass(Routine)
-        /// A wait of an unrecorded `Peek`, which must not decide what is skipped.
+        /// A wait of an unrecorded `Peek`. Such a wait must not affect which passes are skipped.
         case peek
     }
 

@@ -1,4 +1,4 @@
-/// Tasks that wait for something to change, woken in the order in which they came.
+/// A queue of tasks that wait for something to change. Tasks are woken in the order in which they began to wait.
 ///
 /// The caller owns the condition, and checks it again after each wake-up:
 /// ```swift
@@ -68,7 +68,7 @@ package final class WaitQueue: Sendable {
 
     /// Wakes all waiting tasks.
     package func wakeAll() {
-        // Woken tasks run later, so none is added during this loop. The array keeps its capacity.
+        // Woken tasks run later, so no waiter is added during this loop. The array keeps its capacity.
         for waiter in waiting.value { waiter.end(fired: true) }
         waiting.value.removeAll(keepingCapacity: true)
     }

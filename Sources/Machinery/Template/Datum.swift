@@ -16,7 +16,7 @@ package enum Datum {
     case map(TemplateMap)
     case object(TemplateObject)
 
-    /// Whole numbers become `int64`, or with `hasFloatsOnly` `float64`, as Go's JSON decoder makes them.
+    /// Converts a value. Whole numbers become `int64`. With `hasFloatsOnly`, they become `float64`, as in Go's JSON.
     package init(_ value: Value, hasFloatsOnly: Bool = false) {
         switch value {
         case .null: self = .null
@@ -161,7 +161,7 @@ package final class TemplateObject {
     let typeName: String
     /// What `{{ . }}` prints.
     let text: String
-    /// The map or list, if the type is one.
+    /// The underlying map or list, if the Go type is a map or a list.
     let content: Datum?
     package var json: Value?
     package var fields: [String: Datum] = [:]

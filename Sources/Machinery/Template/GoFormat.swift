@@ -8,7 +8,7 @@ struct GoFormat {
     private var precision: Int?
     private let verb: Character
 
-    /// With an unknown verb, the text names the type of each part.
+    /// Formats `datum` with `verb`. For an unknown verb, the result shows the type of each part of `datum`.
     static func text(of datum: Datum, verb: Character) throws -> String {
         try datum.checkSize()
         return GoFormat(verb: verb).text(datum)

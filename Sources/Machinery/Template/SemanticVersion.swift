@@ -4,7 +4,7 @@ import Encoding
 ///
 /// Source: semver.org 2.0.0; the constraints are those of Masterminds/semver.
 package struct SemanticVersion: Sendable {
-    /// The numbers that the text has: `1.2.x` has two.
+    /// The numbers that are present in the text. For example, `1.2.x` has two numbers.
     private let numbers: [Int]
     let prerelease: String
     let metadata: String
@@ -32,7 +32,7 @@ package struct SemanticVersion: Sendable {
             + (metadata.isEmpty ? "" : "+" + metadata)
     }
 
-    /// Below 0 if this version is the older one.
+    /// Compares two versions. The result is negative if this version is older.
     func order(_ other: SemanticVersion) -> Int {
         if core != other.core { return core.lexicographicallyPrecedes(other.core) ? -1 : 1 }
         if prerelease == other.prerelease { return 0 }
@@ -43,7 +43,7 @@ package struct SemanticVersion: Sendable {
         return isOlder ? -1 : 1
     }
 
-    /// Whether the version meets a constraint such as `>=1.19-0`, `^2.1` or `1.x || >= 3, < 4`; nil if that is invalid.
+    /// Whether the version meets a constraint such as `>=1.19-0`, `^2.1` or `1.x || >= 3, < 4`; nil for bad syntax.
     package func satisfies(_ constraint: String) -> Bool? {
         var verdicts: [Bool] = []
         for alternative in constraint.parts(between: "||") {

@@ -8,7 +8,7 @@ struct TemplateParser {
     private let isFunction: (String) -> Bool
     private var defined: [String: [TemplateNode]] = [:]
     private var depth = 0
-    /// Where each line begins. Unit: bytes.
+    /// The byte offset at which each line begins.
     private let lineStarts: [Int]
     /// The variables in scope.
     private var variables = [""]
@@ -37,7 +37,7 @@ struct TemplateParser {
         lineStarts = [0] + text.utf8.enumerated().filter { $0.element == 10 }.map { $0.offset + 1 }
     }
 
-    /// Parses nodes up to `end` or `else`, and returns that word. Its action is left open.
+    /// Parses nodes up to `end` or `else`, and returns that keyword. The rest of its action stays unread.
     private mutating func nodes() throws -> ([TemplateNode], end: String?) {
         var nodes: [TemplateNode] = []
         while true {

@@ -7,11 +7,11 @@ package final class TemplateRun {
 
     var set: TemplateSet
     var budget = WorkBudget()
-    /// The innermost comes last; `$` has the empty name.
+    /// The variables in scope, innermost last. `$` has the empty name.
     private var variables: [(name: String, value: Datum)] = []
     private var output = ""
     private var current = ""
-    /// Emptied at the end, because `set` can build cycles, and chains too long to be freed recursively.
+    /// The maps to empty after the run. `set` can build cycles of maps, or chains too long to free recursively.
     var changedMaps: [TemplateMap] = []
 
     package init(_ set: TemplateSet) { self.set = set }
@@ -26,7 +26,7 @@ package final class TemplateRun {
         }
     }
 
-    /// The output of a template, which sees no variables of its caller.
+    /// The output of a template. The template cannot see its caller's variables.
     func include(_ name: String, _ data: Datum) throws -> String {
         guard let nodes = set.templates[name] else {
             throw TemplateError(
@@ -174,7 +174,7 @@ package final class TemplateRun {
         }
     }
 
-    /// Limits nesting such as `$x = list $x` in a loop, which would become too deep to free. Maps are emptied instead.
+    /// Throws if a list is nested too deeply to be freed (`$x = list $x` in a loop). Adds a map to `changedMaps`.
     private func checkNesting(_ result: Datum) throws {
         if let map = result.map { return changedMaps.append(map) }
         var level = result.items ?? []

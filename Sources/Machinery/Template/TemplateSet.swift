@@ -4,10 +4,10 @@ package import API
 ///
 /// Upstream: Go text/template.
 ///
-/// An error of a Go template names its whole command, not the one argument that is wrong.
+/// An error message quotes the whole command that failed, not just the wrong argument.
 package struct TemplateSet: Sendable {
     let functions: [String: TemplateFunction]
-    /// Whether a field of a missing value is an error, as it is in Helm.
+    /// Whether accessing a field of a missing value is an error, as it is in Helm.
     let isStrict: Bool
     private(set) var templates: [String: [TemplateNode]] = [:]
 

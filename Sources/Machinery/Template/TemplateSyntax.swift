@@ -11,7 +11,7 @@ indirect enum TemplateNode: Sendable {
     case leaveLoop, nextTurn
 }
 
-/// `$x := a b | c`: each command gets the result of the one before as its last argument.
+/// A pipeline such as `$x := a b | c`. Each command gets the previous command's result as its last argument.
 struct Pipeline: Sendable {
     var variables: [String] = []
     /// Whether the variables are declared with `:=`, not assigned with `=`.
@@ -46,7 +46,7 @@ package struct TemplateError: Error, CustomStringConvertible {
         case syntax, execution
         /// An argument has the wrong type.
         case argument
-        /// The chart's own message: `required` and `fail`.
+        /// The chart's own error message, from a call to `required` or `fail`.
         case demand
     }
 

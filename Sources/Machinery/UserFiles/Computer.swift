@@ -11,21 +11,21 @@ package protocol Computer: Sendable {
     /// Returns nil if nothing is there.
     func status(of file: RealFile) -> RealFile.Status?
 
-    /// Returns `path` from the root, without links and `..`.
+    /// Returns `path` as an absolute path without links or `..`.
     func realPath(of path: String) throws(FileProblem) -> String
 
-    /// Opens a folder. The handle goes on meaning that folder, whatever happens to its path.
+    /// Opens a folder. The handle keeps referring to that folder, even if its path changes.
     func open(folder: RealFile) throws(FileProblem) -> any Sendable
 
-    /// Returns the names in a folder as bytes, because a name need not be UTF-8. Order: any.
+    /// Returns the names in a folder, in any order. They are bytes because a name need not be UTF-8.
     func names(in folder: RealFile) throws(FileProblem) -> [[UInt8]]
 
     /// Returns the first `count` bytes, or fewer if the file ends earlier.
     ///
-    /// Unless `file` follows links, it must be a regular file, so that nothing waits for a pipe.
+    /// If `file` does not follow links, it must be a regular file, so that the read never waits for a pipe.
     func read(_ count: Int, of file: RealFile) throws(FileProblem) -> [UInt8]
 
-    /// Without a `mode`, a file keeps its own, and a new one gets the user's default.
+    /// Writes a file. If `mode` is nil, an existing file keeps its mode, and a new file gets the user's default.
     func write(_ bytes: [UInt8], to file: RealFile, as writing: RealFile.Writing, mode: UInt32?)
         throws(FileProblem)
 
@@ -43,7 +43,7 @@ package protocol Computer: Sendable {
 
     /// Locks a file or a folder against other processes.
     ///
-    /// - Throws: `.locked` if another process has the lock, unless `waits`.
+    /// - Throws: `.locked` if another process has the lock and `waits` is false.
     func lock(_ path: String, waits: Bool) throws(FileProblem) -> any FileLock
 
     /// Returns the path of this user's temporary folder for `purpose`. The folder may be missing.
@@ -51,13 +51,13 @@ package protocol Computer: Sendable {
 
     // MARK: - Processes
 
-    /// Whether `startCopy` can work now. If not, a caller does the work itself, or goes without it.
+    /// Whether `startCopy` can work now. If not, the caller does the work itself, or skips the work.
     var canCopyProcess: Bool { get }
 
     /// Starts `work` in a copy of this process, with `seconds` of processor time. Returns nil if that fails.
     ///
-    /// `work` gets a function that sends a question to the original process, and returns its own result.
-    /// Ctrl-C does not end the copy.
+    /// `work` returns the copy's result. It can call `ask` to send a question to the original process. Ctrl-C does not
+    /// end the copy.
     func startCopy(seconds: Int, work: (_ ask: @escaping ProcessCopy.Ask) -> [UInt8])
         -> (any ProcessCopy)?
 
@@ -66,7 +66,7 @@ package protocol Computer: Sendable {
 
     // MARK: - Text
 
-    /// Returns `text` in Unicode's form NFD, whose tables neither Swift nor FoundationEssentials offers.
+    /// Returns `text` in Unicode form NFD. Neither Swift nor FoundationEssentials provides the needed tables.
     func decomposed(_ text: String) -> String
 }
 
@@ -76,7 +76,7 @@ package enum ThisComputer {
     @TaskLocal package static var substitute: (any Computer)?
     private static let installed = Locked<(any Computer)?>(nil)
 
-    /// Order: before the process uses any file.
+    /// Installs the computer. Call this before the process uses any file.
     package static func install(_ computer: any Computer) { installed.withLock { $0 = computer } }
 
     package static var current: any Computer {
@@ -94,7 +94,7 @@ package protocol FileLock: Sendable {
     func unlock()
 }
 
-/// A running copy of this process. It ends with the original process at the latest.
+/// A running copy of this process. The copy never outlives the original process.
 package protocol ProcessCopy {
     /// Sends a question from the copy to the original process, and waits for the answer.
     typealias Ask = @Sendable ([UInt8]) -> [UInt8]?

@@ -1,4 +1,4 @@
-/// The only code that removes or replaces a user's file. Make one for each command.
+/// The only code that removes or replaces a user's file. Create one keeper for each command.
 ///
 /// **Invariants**
 /// 1. A file's content is in the trash before the file changes. If the trash cannot take it, the
@@ -6,12 +6,12 @@
 /// 2. A keeper never evicts its own entries from the trash to make room for further entries.
 /// 3. Only regular files are changed, never links, pipes or devices.
 ///
-/// The one exception to 1 is `superseding`: a caller that saves the same work again and again
-/// names the bytes that it wrote last, and exactly those bytes are not kept.
+/// The only exception to invariant 1 is `superseding`. A caller that saves the same work repeatedly passes the bytes
+/// that it wrote last. If the file has exactly that content, the content is not put in the trash.
 package struct FileKeeper {
     private var batch: Trash.Batch
 
-    /// `cause` is the command that `kubarium restore` shows beside each content.
+    /// `cause` is the command that `kubarium restore` shows beside each trash entry.
     package init(cause: String, trash: Trash = .standard) {
         batch = Trash.Batch(trash, cause: cause)
     }
@@ -32,13 +32,13 @@ package struct FileKeeper {
         }
         if old.contents != bytes, old.contents != own { try keep(old, from: place.path) }
         do { try place.write(bytes, as: .replacing, mode: mode) } catch {
-            // The folder takes no new files, or the file is mounted into a container.
+            // Write in place if the folder allows no new files, or if the file is mounted into a container.
             guard case .denied = error, place.isNamedByUser else { throw error }
             try place.write(bytes, as: .inPlace, mode: mode)
         }
     }
 
-    /// Writes a file that the user has named, or sends `bytes` to it if it is a device or a pipe.
+    /// Writes a file that the user has named. If the file is a device or a pipe, sends `bytes` to it instead.
     package static func write(
         _ bytes: [UInt8], toPath path: String, mode: UInt32? = nil, cause: String
     ) throws(FileProblem) {
@@ -59,8 +59,8 @@ package struct FileKeeper {
         try place.remove()
     }
 
-    /// Puts the files of `folder` into the trash before it is replaced by `successor`, or removed. A file that
-    /// `successor` has unchanged is left out.
+    /// Puts the files of `folder` into the trash, before the folder is removed or replaced by `successor`. Skips files
+    /// that are unchanged in `successor`.
     package mutating func keepFiles(
         of folder: PrivateFolder, unlessIn successor: PrivateFolder? = nil
     )
@@ -78,7 +78,7 @@ package struct FileKeeper {
 
     /// Removes a folder.
     ///
-    /// - Throws: Unless it is empty.
+    /// - Throws: If the folder is not empty.
     package func removeEmptyFolder(_ place: FilePlace) throws(FileProblem) {
         try place.remove(as: .emptyFolder)
     }
@@ -88,7 +88,7 @@ package struct FileKeeper {
         try keep(FilePlace.File(contents: contents, mode: 0o644), from: path)
     }
 
-    /// The same for a file of a simulated machine. It is restored into the folder that Kubarium was started in.
+    /// Like `keep(_:from:)`, for a simulated machine's file. Restoring puts the file in Kubarium's working directory.
     package mutating func keep(_ contents: [UInt8], ofSimulated path: String) throws(FileProblem) {
         try keep(
             contents, from: RealFile(String(path.split(separator: "/").last ?? "file")).absolutePath

@@ -1,9 +1,9 @@
-/// A name in an open folder. Whatever happens to the path meanwhile, it stays in that folder.
+/// A file name within an open folder. The place keeps referring to that folder, even if the folder's path changes.
 ///
-/// Only regular files are read; a pipe or a device is never waited for.
+/// Only regular files are read, so a read never waits for a pipe or a device.
 package struct FilePlace: Sendable {
     let file: RealFile
-    /// Whether the user named this very file, so that it may be written in place if need be.
+    /// Whether the user named this exact file. Only such a file may be written in place as a fallback.
     private(set) var isNamedByUser = false
 
     /// A regular file's content and permission bits.

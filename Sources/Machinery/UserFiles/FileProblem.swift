@@ -3,14 +3,14 @@ package enum FileProblem: Error, Hashable, Sendable, CustomStringConvertible {
     case linkInTheWay
     case notAFile
     case tooBig
-    /// It lies in a folder that a `SafeFolder` leaves out.
+    /// The file is in a folder that a `SafeFolder` excludes.
     case ownFolder
     /// The trash cannot take the file's present content, for this reason.
     indirect case notKept(FileProblem)
     case absent, exists, notAFolder, notEmpty, noSpace
     /// Another process has the file's lock.
     case locked
-    /// The user or the file system may not make this change. The value is the computer's reason.
+    /// The user lacks permission, or the file system forbids the change. The value is the computer's reason.
     case denied(String = "permission denied")
     /// Any other failure, in the computer's words.
     case other(String)

@@ -1,9 +1,9 @@
-/// A folder of Kubarium's own files. Only its owner has access, because typed input may contain
-/// secrets. A write is whole or absent after a crash.
+/// A folder for Kubarium's own files. Only the folder's owner has access, because typed input may contain secrets.
+/// After a crash, a write has either completed or had no effect.
 ///
 /// For a file that the user has made or named, use `FileKeeper`.
 ///
-/// Source: XDG Base Directory Specification, which wants 0700 for folders that are missing.
+/// Source: XDG Base Directory Specification, which requires mode 0700 for newly created folders.
 package struct PrivateFolder: Hashable, Sendable {
     package let path: String
 
@@ -13,7 +13,7 @@ package struct PrivateFolder: Hashable, Sendable {
     /// A folder inside this one.
     package func folder(_ name: String) -> PrivateFolder { PrivateFolder("\(path)/\(name)") }
 
-    /// The names in it, sorted, without drafts; none if the folder is missing.
+    /// The sorted names in the folder, without drafts; empty if the folder is missing.
     package var names: [String] { RealFile(path).names ?? [] }
 
     /// A file's content; nil if there is no such file.
@@ -21,13 +21,13 @@ package struct PrivateFolder: Hashable, Sendable {
         do { return try place(name).read()?.contents } catch .absent { return nil }
     }
 
-    /// Makes a file, or replaces it without keeping its content: for state that only grows.
+    /// Creates or replaces a file. The old content is not kept, so use this only for state that only grows.
     package func write(_ bytes: [UInt8], to name: String) throws(FileProblem) {
         try make()
         try place(name).write(bytes, as: .replacing, mode: 0o600)
     }
 
-    /// Adds to the end of a file, which is made if it is missing. A crash may leave a part of `bytes`.
+    /// Appends to a file, and creates the file if it is missing. After a crash, only part of `bytes` may be written.
     package func append(_ bytes: [UInt8], to name: String) throws(FileProblem) {
         try make()
         try place(name).write(bytes, as: .appending, mode: 0o600)
@@ -35,7 +35,7 @@ package struct PrivateFolder: Hashable, Sendable {
 
     /// Creates the file `name(n)` for the lowest free number `n`, starting at `first`. Returns `n`.
     ///
-    /// It never replaces a file, even if another process adds at the same moment.
+    /// The method never replaces a file, even if another process adds a file at the same moment.
     @discardableResult
     package func add(
         _ bytes: [UInt8], from first: Int, name: (Int) -> String
@@ -58,7 +58,7 @@ package struct PrivateFolder: Hashable, Sendable {
         return body()
     }
 
-    /// Makes the files called `own` private to their owner.
+    /// Makes the files whose names are in `own` accessible only to their owner.
     ///
     /// The folder itself is protected only if it holds nothing but `own` names: `$KUBARIUM_STATE` may
     /// be a folder that has other uses.
@@ -70,7 +70,7 @@ package struct PrivateFolder: Hashable, Sendable {
         }
     }
 
-    /// The same for a folder that only Kubarium uses.
+    /// Like `protect(names:)` for all files. Use it for a folder that only Kubarium uses.
     package func protectAll() { protect(names: Set(names)) }
 
     /// The place of a file.
@@ -80,7 +80,7 @@ package struct PrivateFolder: Hashable, Sendable {
         FilePlace(name, in: try OpenFolder(RealFile(path)))
     }
 
-    /// Whether the folder exists and belongs to this user. Any user can create a name in `/tmp`.
+    /// Whether the folder exists and belongs to this user. In `/tmp`, another user could have created the folder.
     package var isOwn: Bool { RealFile(path, followsLink: false).status?.isOwn == true }
 
     /// Creates the folder and any missing parent folders.
@@ -101,7 +101,7 @@ package struct PrivateFolder: Hashable, Sendable {
 
     // MARK: - A folder that Kubarium replaces as a whole
 
-    /// Makes the folder with `files`, whose paths stay inside it. Of two with one path, the last counts.
+    /// Creates the folder with `files`. No path can escape it. If two files have the same path, the last wins.
     package func fill(with files: [(path: String, bytes: [UInt8])]) throws(FileProblem) {
         try make()
         let folder = try SafeFolder(opening: path)
@@ -111,7 +111,7 @@ package struct PrivateFolder: Hashable, Sendable {
         }
     }
 
-    /// Gives the folder the place of `other`, which must not be there.
+    /// Moves this folder to the path of `other`, which must not exist.
     package func move(to other: PrivateFolder) throws(FileProblem) {
         try ThisComputer.current.move(path, to: other.path, isDurable: false)
     }

@@ -1,4 +1,4 @@
-/// Names a file or a folder of the `Computer`, which need not exist.
+/// A reference to a file or a folder on the `Computer`. The file or folder need not exist.
 package struct RealFile: Sendable {
     /// What the computer says about a file without reading it.
     package struct Status: Sendable {
@@ -7,15 +7,15 @@ package struct RealFile: Sendable {
         package var kind: Kind
         /// The permission bits.
         package var mode: UInt32
-        /// Unit: bytes.
+        /// The size in bytes.
         package var size: Int
         /// Whether it belongs to this user.
         package var isOwn = true
         /// Whether it has another name somewhere, as a hard link.
         package var hasOtherNames = false
-        /// A file with the same version has the same content, if it `isSettled` before it is read.
+        /// If the version is unchanged, so is the content, provided that `isSettled` was true before the file was read.
         package var version: FileVersion
-        /// Whether a write from now on changes the version. A clock for files may tick coarsely.
+        /// Whether any later write will change the version. File timestamps may have a coarse resolution.
         package var isSettled = true
 
         package init(_ kind: Kind, mode: UInt32, size: Int, version: FileVersion) {
@@ -26,30 +26,30 @@ package struct RealFile: Sendable {
         }
     }
 
-    /// How bytes are written. After a crash, a `new` or `replacing` write is whole or absent.
+    /// How bytes are written. A `new` or `replacing` write is atomic, even if the computer crashes.
     package enum Writing: Sendable {
         /// Makes the file. Throws `.exists` if the name is taken, even by a link.
         case new
-        /// Takes the place of whatever file is there, and keeps its owner. A hard link keeps the old content.
+        /// Replaces any existing file, and keeps its owner. Other hard links keep the old content.
         case replacing
-        /// Replaces the content of an existing file, for a folder that takes no new file.
+        /// Overwrites the content of an existing file. Use it if the folder allows no new files.
         case inPlace
-        /// Adds to a file, a pipe or a device, without waiting for the disk. With a mode, a missing file is made.
+        /// Appends to a file, pipe or device without waiting for the disk. If a mode is given, creates a missing file.
         case appending
     }
 
     /// What may be removed. A link is removed as a `file`, and is never followed.
     package enum Removal: Sendable { case file, emptyFolder, tree }
 
-    /// How the names begin under which a computer prepares a `new` or `replacing` write.
+    /// The name prefix of the temporary files in which a `new` or `replacing` write is prepared.
     package static let draftPrefix = ".kubarium-"
-    /// The limit for a file that a person or a tool has written as text. Unit: bytes.
+    /// The maximum size in bytes of a text file that a person or a tool has written.
     package static let mostBytes = 16 << 20
 
     package let path: String
-    /// The handle of the open folder that holds the file, and the file's name there. If it is set, `path` may be outdated.
+    /// The handle of the open folder that holds the file, and the file's name there. If set, `path` may be outdated.
     package private(set) var anchor: (folder: any Sendable, name: String)?
-    /// Whether a link at the end of the path stands for its target.
+    /// Whether a link at the end of the path is followed.
     package let followsLink: Bool
 
     package init(_ path: String, followsLink: Bool = true) {
@@ -63,7 +63,7 @@ package struct RealFile: Sendable {
         followsLink = false
     }
 
-    /// The file `name` in the same folder. It follows no link.
+    /// The file `name` in the same folder. The result does not follow a link.
     package func sibling(_ name: String) -> RealFile {
         var sibling = RealFile(parent.path + "/" + name, followsLink: false)
         sibling.anchor = anchor.map { ($0.folder, name) }
@@ -101,17 +101,17 @@ package struct RealFile: Sendable {
         name.dropFirst().lastIndex(of: ".").map { String(name[$0...].dropFirst()) } ?? ""
     }
 
-    /// The path from the root, without links and `..`; nil if it leads nowhere.
+    /// The absolute path without links or `..`; nil if it cannot be resolved.
     package var realPath: String? { try? ThisComputer.current.realPath(of: path) }
 
-    /// The folder that holds the file, from the root. Links and `..` stay in its path.
+    /// The folder that holds the file, with an absolute path. Links and `..` are not resolved.
     package var parent: RealFile {
         let whole = path.hasPrefix("/") ? path : (RealFile(".").realPath ?? ".") + "/" + path
         let rest = whole.split(separator: "/").dropLast().joined(separator: "/")
         return RealFile(whole.hasPrefix("/") ? "/" + rest : rest)
     }
 
-    /// The path from the root, without links as far as it exists.
+    /// The absolute path. Links are resolved in the part of the path that exists.
     package var absolutePath: String {
         if let realPath = RealFile(path.isEmpty ? "." : path).realPath { return realPath }
         let head = parent.path == path ? path : parent.absolutePath
@@ -119,7 +119,7 @@ package struct RealFile: Sendable {
         return name == "." || name.isEmpty ? head : (head == "/" ? "" : head) + "/" + name
     }
 
-    /// Whether it is a device, a pipe or an open descriptor: those cannot be replaced.
+    /// Whether the file is a device, a pipe or an open descriptor. Such a file cannot be replaced.
     package var isStream: Bool {
         ["/dev/stdout", "/dev/stderr"].contains(path) || path.hasPrefix("/dev/fd/")
             || status?.kind == .other
@@ -129,7 +129,7 @@ package struct RealFile: Sendable {
 /// Numbers that change when a file is written, such as its size and its times.
 package typealias FileVersion = [Int64]
 
-/// An open folder. Whatever happens to its path meanwhile, the files named in it stay in it.
+/// An open folder. Names in it keep referring to this folder, even if the folder's path changes.
 struct OpenFolder: Sendable {
     let path: String
     let handle: any Sendable

@@ -1,6 +1,6 @@
 /// A real program that reads inputs and prints answers. It ends when this object is dropped.
 package protocol RunningProgram: AnyObject {
-    /// Writes `input`, and waits for the answer. The program ends unless the reply's ending is `answered`.
+    /// Writes `input`, and waits for the answer. The program keeps running only if the reply's ending is `answered`.
     ///
     /// - Parameters:
     ///   - isLast: Whether to close the program's input, and wait for its end. Otherwise one line is the answer.

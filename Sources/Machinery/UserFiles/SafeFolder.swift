@@ -6,10 +6,10 @@ package struct SafeFolder: Sendable {
     /// Absolute, without links.
     package var path: String { root.path }
     private let root: OpenFolder
-    /// The folders below it that cannot be reached, each with a slash at its end.
+    /// The subfolders that must not be accessed, each with a trailing slash.
     private let excluded: [String]
 
-    /// How many folders may lie between this one and a file.
+    /// The maximum number of folders between this folder and a file.
     package static let depthMax = 16
 
     /// Opens the folder `path`, or returns nil if it is not readable. Kubarium's `ownFolders`
@@ -37,7 +37,7 @@ package struct SafeFolder: Sendable {
             let next = RealFile(part, in: folder)
             if creating { try? ThisComputer.current.make(folder: next, mode: 0o777) }
             do { folder = try OpenFolder(next) } catch {
-                // Linux reports a link in the place of a folder as "not a directory".
+                // If a path has a link where a folder is expected, Linux reports "not a directory".
                 throw next.status?.kind == .link ? .linkInTheWay : error
             }
         }
@@ -62,7 +62,7 @@ package struct SafeFolder: Sendable {
     package struct Entry: Hashable, Sendable {
         package var name: String
         package var isFolder: Bool
-        /// False if the name is not UTF-8. `name` then only resembles it, and leads to no file.
+        /// False if the name is not UTF-8. `name` is then only an approximation, and cannot be used to open the file.
         package var hasTextName = true
     }
 

@@ -1,6 +1,6 @@
-/// The folder in which a learner's progress, attempts, history and trash lie between runs.
+/// The folder that stores a learner's progress, attempts, history and trash between runs.
 package enum StateFolder {
-    /// `$KUBARIUM_STATE`, `$XDG_STATE_HOME/kubarium`, or `~/.local/state/kubarium`; nil without any.
+    /// `$KUBARIUM_STATE`, `$XDG_STATE_HOME/kubarium`, or `~/.local/state/kubarium`; nil if none can be determined.
     package static func path(environment: [String: String]) -> String? {
         if let folder = environment["KUBARIUM_STATE"], !folder.isEmpty { return folder }
         // Relative paths are to be ignored. Source: XDG Base Directory Specification.

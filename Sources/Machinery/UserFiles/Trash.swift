@@ -2,36 +2,36 @@ import FoundationEssentials
 
 /// The earlier contents of the files that `FileKeeper` has removed or replaced.
 ///
-/// An entry is one private file, named by a number that grows:
+/// Each entry is one private file, whose name is a sequence number:
 /// ```
 /// kubarium-trash 1 NUL /home/ann/w/notes.txt NUL 644 NUL rm notes.txt NUL the content
 /// ```
-/// Past a limit the oldest entries go. If the first folder cannot be written, the next one is used.
+/// If the trash exceeds a limit, the oldest entries are removed. If a folder is not writable, the next one is used.
 package struct Trash: Sendable {
     /// How much a trash holds.
     package struct Limits: Sendable {
-        /// Unit: bytes.
+        /// The maximum total size in bytes.
         package var bytes = 256 << 20
         package var entries = 10_000
 
         package init() {}
     }
 
-    /// One earlier content.
+    /// One earlier version of a file.
     package struct Entry: Hashable, Sendable {
         package let number: Int
         /// Where the file was; absolute.
         package let path: String
         package let mode: UInt32
-        /// The command that removed or replaced it.
+        /// The command that removed or replaced the file.
         package let cause: String
-        /// Unit: bytes.
+        /// The size of the content in bytes.
         package let size: Int
         fileprivate let folder: PrivateFolder
     }
 
     private static let magic = "kubarium-trash 1"
-    /// The largest size of an entry's head, which holds a path of up to 4096 bytes and a cause.
+    /// The maximum size of an entry's header, which holds a cause and a path of up to 4096 bytes.
     private static let headBytes = 5000
     /// The length at which a cause is cut.
     private static let causeBytes = 200
@@ -51,13 +51,13 @@ package struct Trash: Sendable {
         return Trash(folders: (state.map { [$0] } ?? []) + [StateFolder.temporary("trash")])
     }
 
-    /// The folders that it may use.
+    /// The folders that the trash may use.
     package var paths: [String] { folders.map(\.path) }
 
-    /// Order: oldest first.
+    /// The entries, oldest first.
     ///
-    /// Several folders of state share the folder for temporary files, so a number may be in use twice. The entry of
-    /// the later folder then gets a new number, and keeps it.
+    /// Several state folders share one temporary folder, so two entries may have the same number. The entry in the
+    /// later folder is then renumbered permanently.
     package var entries: [Entry] {
         let all = folders.filter(\.isOwn).flatMap { folder in
             Self.numbers(in: folder).compactMap { Self.entry($0, in: folder) }
@@ -104,7 +104,7 @@ package struct Trash: Sendable {
         private let trash: Trash
         private let cause: String
         private var stocks: [PrivateFolder: Stock] = [:]
-        /// The numbers of the first and the last entry that it has added.
+        /// The numbers of the first and the last entry that this batch has added.
         private(set) var numbers: ClosedRange<Int>?
         private lazy var lastNumber = trash.folders.flatMap(Trash.numbers).max() ?? 0
 

@@ -5,7 +5,7 @@ package import Machine
 import PodNetwork
 import Simulation
 
-/// The runtime's side of CNI: calls the plugins that the first file in `/etc/cni/net.d` names.
+/// The runtime's side of CNI: calls the plugins listed in the first file in `/etc/cni/net.d`.
 ///
 /// Upstream: containerd/go-cni; containernetworking/cni libcni.
 package final class CNINetwork: NetworkPlugin {
@@ -15,7 +15,7 @@ package final class CNINetwork: NetworkPlugin {
     package static let binaries = "/opt/cni/bin"
 
     private struct State {
-        /// The file that was read last, so that it is parsed only when it changes.
+        /// The configuration file that was read last. It is cached so that it is parsed again only after a change.
         var file: (path: String, bytes: [UInt8])?
         var fixed: NetworkList?
         var list: NetworkList?

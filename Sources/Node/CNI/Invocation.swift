@@ -5,13 +5,13 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// The error of a plugin, which it prints as JSON.
+/// An error that a plugin prints as JSON.
 struct PluginError: Error {
     let message: String
     var code = 999
 }
 
-/// One call of a plugin: parameters in the environment, the configuration on standard input.
+/// One call of a plugin. The parameters are in the environment, and the configuration is on standard input.
 ///
 /// Source: CNI specification 1.0.0, section 2.
 struct Invocation: Sendable {
@@ -31,7 +31,7 @@ struct Invocation: Sendable {
     /// The hash in the names of this container's iptables chains.
     var ruleHash: String { Digest.sha512.hex(Array((networkName + containerID).utf8)) }
 
-    /// A value of `CNI_ARGS`, such as `K8S_POD_NAME`.
+    /// The value of the key `name` in `CNI_ARGS`, for a key such as `K8S_POD_NAME`.
     func argument(_ name: String) -> String {
         let pairs = (environment["CNI_ARGS"] ?? "").parts(between: ";")
         return pairs.first { $0.hasPrefix(name + "=") }?.splitOnce("=")?.1 ?? ""

@@ -5,7 +5,7 @@ struct NetworkList: Sendable {
     /// The configuration of each plugin, with the list's `name` and `cniVersion`.
     let plugins: [Value]
 
-    /// A `.conflist` file has a list `plugins`. A `.conf` or `.json` file configures a single plugin.
+    /// A `.conflist` file lists several plugins under `plugins`. A `.conf` or `.json` file configures one plugin.
     init(path: String, bytes: [UInt8]) throws(PluginError) {
         let isList = path.hasSuffix(".conflist")
         func failure(_ text: String) -> PluginError {

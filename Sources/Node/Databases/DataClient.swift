@@ -5,7 +5,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// A client of a `DataServer`. Its `DataError`s are printed as they are, with exit code 1.
+/// A client of a `DataServer`. If the client throws a `DataError`, the text is printed as is and the exit code is 1.
 protocol DataClient: Applet {
     func converse(_ call: Call) async throws -> Int32
 }
@@ -70,11 +70,11 @@ extension Connection {
     }
 }
 
-/// Reads lines as they arrive, so that a client in a pipe keeps its transaction or lock while it waits for more.
+/// Reads lines as they arrive, so that a piped client keeps its transaction or lock while it waits for input.
 private struct StreamingLineReader {
     private let source: any ByteSource
     private var unfinishedLine: [UInt8] = []
-    /// How much has been read so far. Unit: bytes.
+    /// The number of bytes read so far.
     private var total = 0
 
     init(_ source: any ByteSource) { self.source = source }
@@ -100,7 +100,7 @@ extension Call {
     /// Calls `body` for each line until `exit`. The lines come from `script` or, if `script` is
     /// nil, from the terminal or standard input.
     ///
-    /// At a terminal an error is shown and the next line is read.
+    /// At a terminal, a `DataError` does not end the loop: it is printed, and the next line is read.
     func eachLine(of script: String?, prompt: () -> String, _ body: (String) async throws -> Void)
         async throws
     {

@@ -29,11 +29,11 @@ extension DataSession {
 /// Differs: MySQL, PostgreSQL, MongoDB and RabbitMQ speak a protocol of Kubarium's own, so only the
 /// clients inside the cluster can use them. None of them replicates.
 struct DataServer: Sendable {
-    /// The maximum size of a request, a response or a database. Unit: bytes.
+    /// The maximum size of a request, a response or a database, in bytes.
     static let limit = 8 << 20
 
     let process: Process
-    /// The addresses that the server's options tell it to listen on; empty for all.
+    /// The listen addresses from the server's options; empty to listen on all addresses.
     var boundNames: [String] = []
 
     /// The address to listen on: loopback if `boundNames` has only loopback names, otherwise all addresses.
@@ -42,7 +42,7 @@ struct DataServer: Sendable {
         return isLocal && !boundNames.isEmpty ? .loopback : .any
     }
 
-    /// Logs `ready` and serves until the process is asked to end.
+    /// Logs the message `ready`, and serves until the process is asked to end.
     func serve(
         on port: Int, ready: String, session: @escaping @Sendable (Connection) -> any DataSession
     ) async throws {
@@ -119,7 +119,7 @@ extension Connection {
 }
 
 extension Process {
-    /// The value of the first variable in `names` that is set, directly or as a file in `NAME_FILE`.
+    /// The value of the first variable in `names` that is set. `NAME_FILE` may point to a file with the value.
     func setting(_ names: String...) -> String? {
         names.compactMap {
             environment[$0]

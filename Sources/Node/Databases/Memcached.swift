@@ -3,7 +3,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// `memcached`: a cache in memory, with its real text protocol, so `nc` is its client.
+/// `memcached`: an in-memory cache. It uses the real text protocol, so `nc` works as a client.
 ///
 /// Differs: memcached stores values of one line and refuses one that would exceed `-m`, where the real one evicts others.
 struct Memcached: Applet {

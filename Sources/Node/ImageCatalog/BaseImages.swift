@@ -5,8 +5,8 @@ import Userland
 
 /// The base file systems of images: plain BusyBox, Alpine Linux and Debian.
 ///
-/// Each is built once; callers get a copy-on-write copy. Programs come from the machine's catalog:
-/// a file with the content `#!program ls` runs the program `ls`.
+/// Each file system is built once, and callers get a copy-on-write clone. Programs come from the machine's catalog: a
+/// file with the content `#!program ls` runs the program `ls`.
 package struct BaseImages: Sendable {
     private let simulation: Simulation
     private let busyboxFiles: FileSystem
@@ -87,7 +87,7 @@ package struct BaseImages: Sendable {
 
     var debian: FileSystem { FileSystem(copying: debianFiles) }
 
-    /// A file system with only `programs`, in its root directory, as in distroless and scratch images.
+    /// A file system whose only programs are `programs`, placed in `/`, as in distroless and scratch images.
     package func bare(programs: [String]) throws(FileError) -> FileSystem {
         let files = try Self.start(simulation, users: Self.rootOnly)
         for name in programs { try files.addProgram(name, at: "/" + name) }

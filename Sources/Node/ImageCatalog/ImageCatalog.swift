@@ -3,7 +3,7 @@ package import ContainerRuntime
 import Machine
 package import Simulation
 
-/// The images of public registries that courses use. Their files and programs are our own.
+/// The public images that courses use. Kubarium supplies its own files and programs for them.
 ///
 /// Differs: image sizes and digests are plausible, but not those of the real images. An image that
 /// `docs/reference/images.md` calls a stand-in only starts and passes its probes, and says so.
@@ -106,7 +106,7 @@ package final class ImageCatalog: ImageSource {
                 && reference.digest == nil && !reference.repository.contains("/bitnamilegacy/")
             if hasMoved { return nil }
             made.value[reference] = try? Self.row(name).image(reference, on: bases)
-            // Accept a digest that cannot be checked, because real manifests pin images by digest.
+            // Accept the digest although it cannot be checked, because real manifests pin images by digest.
             if reference.digest != nil, made.value[reference] != nil {
                 gaps.note(
                     .setting(
@@ -117,7 +117,7 @@ package final class ImageCatalog: ImageSource {
         return made.value[reference]
     }
 
-    /// Whether `digest` is well-formed and contains no sequence of 12 digits twice.
+    /// Whether `digest` is well-formed and has no repeated sequence of 12 digits.
     ///
     /// Made-up digests such as `000...` and `deadbeefdeadbeef...` contain such a repetition.
     private static func couldBeHash(_ digest: String) -> Bool {
@@ -128,7 +128,7 @@ package final class ImageCatalog: ImageSource {
         return Set(runs).count == runs.count
     }
 
-    /// An image that was pulled by tag and whose digest matches more than half of the digits of `digest`.
+    /// Among the images pulled by tag, finds one whose digest matches `digest` in more than half of its digits.
     ///
     /// Unrelated hashes share about one digit in 16, so such a digest is an exact or a mistyped copy.
     private func taggedImage(resembling digest: String) -> Image? {

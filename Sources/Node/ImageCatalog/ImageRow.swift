@@ -9,24 +9,24 @@ import Userland
 ///
 /// | field | meaning |
 /// | --- | --- |
-/// | `from` | the row whose fields it inherits; a row named `.x` exists only for that |
+/// | `from` | the row from which this row inherits fields; a row named `.x` exists only to be inherited from |
 /// | `base` | `busybox`, `alpine`, `debian` or `scratch`; a tag with `alpine` turns Debian into Alpine |
 /// | `is` | a few words for `docs/reference/images.md` |
-/// | `mb` | the size to pull |
+/// | `mb` | the download size |
 /// | `tags`, `variants` | see `TagSet`; the variant `N` is any number |
 /// | `never` | patterns of the tags that `tags` and `variants` allow, but that were never published |
-/// | `when` | other fields for single tags, or for those that match the pattern behind a `~` |
+/// | `when` | field overrides for one tag, or for all tags that match a pattern written after `~` |
 /// | `bin`, `tools` | built-in programs, as `NAME` in `/usr/bin` or as `PATH=PROGRAM` |
-/// | `lacks` | programs that the real image has; here each is refused by name |
+/// | `lacks` | programs that only the real image has; running one gives an error that names it |
 /// | `files`, `dirs`, `links`, `setuid`, `passwd`, `group`, `certificate` | the file system |
 /// | `owned` | directories, each with its owner, group and mode, as in `/data: redis 999 755` |
 /// | `entrypoint`, `cmd`, `env`, `workdir`, `user`, `ports`, `volumes` | as in a Dockerfile |
-/// | `wants` | variables without which it does not start |
-/// | `server`, `steps` | a built-in program, and what the real one does at its start; see `StartUpStep` |
+/// | `wants` | the environment variables that the container needs in order to start |
+/// | `server`, `steps` | a built-in program, and the startup steps of the real server; see `StartUpStep` |
 /// | `start` | a script that runs first |
-/// | `serves` | for each pattern of paths, the script that answers it on `ports`; see `CGIServer` |
+/// | `serves` | for each path pattern, the script that answers matching requests on `ports`; see `CGIServer` |
 ///
-/// In all texts `%VERSION%`, `%TAG%` and `%NAME%` stand for those of the pulled image.
+/// In all texts, `%VERSION%`, `%TAG%` and `%NAME%` are replaced by the pulled image's version, tag and name.
 struct ImageRow {
     var fields: Value
 
@@ -47,7 +47,7 @@ struct ImageRow {
 
     private var hasScripts: Bool { fields["start"] ?? fields["serves"] != nil }
 
-    /// Nil if the tag does not exist.
+    /// Builds the image `reference`; nil if the tag does not exist.
     func image(_ reference: ImageReference, on bases: BaseImages) throws -> Image? {
         let isUnpublished = words("never").contains {
             (try? LinearPattern($0))?.matches(reference.tag) == true

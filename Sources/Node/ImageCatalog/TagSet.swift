@@ -13,14 +13,14 @@ struct TagSet {
         "alpine", "stretch", "buster", "bullseye", "bookworm", "trixie", "bionic", "focal", "jammy",
         "noble",
     ]
-    /// The other variants that cannot have a version number after their name.
+    /// The variant names that take no version number. The names in `systems`, except `alpine`, take none either.
     private static let unnumbered: Set = [
         "slim", "perl", "otel", "management", "glibc", "musl", "uclibc", "minimal", "cli", "fpm",
         "apache", "headless", "chiseled",
     ]
     private static let alpineReleases = choices("3.[1-25]")
 
-    /// If several ranges match a tag, the last one decides its version. So `latest` is from the last range.
+    /// The version ranges. If several match a tag, the last one is used, so `latest` comes from the last range.
     let versions: [String]
     let variants: [String]
 

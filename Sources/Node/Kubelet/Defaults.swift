@@ -1,6 +1,6 @@
 import Simulation
 
-/// The kubelet's times and limits, with upstream's names where they exist.
+/// The kubelet's durations and limits, with upstream's names where they exist.
 enum Defaults {
     /// The delay between the deletion of a mirror pod and the creation of its replacement.
     static let mirrorPause: Duration = .milliseconds(10)
@@ -26,8 +26,8 @@ enum Defaults {
     /// The shortest grace period for stopping a container. Upstream: `minimumGracePeriodInSeconds`.
     static let minimumGracePeriodSeconds = 2
     static let terminationGracePeriodSeconds = 30
-    /// The delay between a pod's final status and the removal of its object. A real kubelet waits for the
-    /// sync loop and the PLEG's relist, which each run once a second, and then unmounts the volumes.
+    /// The delay between a pod's final status and the removal of its object. A real kubelet waits for the sync loop and
+    /// the PLEG's relist (each runs once a second) and then unmounts the volumes.
     static let cleanUpTime: Duration = .seconds(2)
     /// The delay before a failed write of a pod's status is retried.
     static let statusRetry: Duration = .seconds(10)
@@ -39,23 +39,22 @@ enum Defaults {
     static let restartAllPause: Duration = .seconds(1)
     /// How often `/etc/kubernetes/manifests` is read. Upstream: `fileCheckFrequency`.
     static let fileCheckFrequency: Duration = .seconds(20)
-    /// The most unread input or unsent output that a remote terminal buffers. Unit: bytes.
+    /// How many bytes of unread input or unsent output a remote terminal can buffer.
     static let terminalBytesMax = 65_536
-    /// How much a command can write after its client has disconnected. Unit: bytes. Source: two
-    /// Linux pipe buffers.
+    /// How many bytes a command can write after its client has disconnected. Source: two Linux pipe buffers.
     static let unreadExecBytesMax = 131_072
-    /// The highest CPU limit that is written to a container's cgroup. Unit: thousandths of a CPU.
+    /// The highest CPU limit that is written to a container's cgroup, in thousandths of a CPU.
     static let cpuMilliMax = 1 << 40
 
-    /// The longest time that a client may ask for, about 68 years. Longer ones would overflow.
+    /// The longest duration that a client may request, about 68 years. A longer duration would overflow.
     static let secondsMax = 1 << 31
     /// How often free memory and disk space are checked. Upstream: `evictionMonitoringPeriod`.
     static let evictionPeriod: Duration = .seconds(10)
     /// How long a pressure condition stays set after the shortage has ended. Upstream:
     /// `evictionPressureTransitionPeriod`.
     static let pressureTransitionPeriod: Duration = .minutes(5)
-    /// The lowest priority of pods that are never evicted. Upstream: `SystemCriticalPriority`.
+    /// Pods with at least this priority are never evicted. Upstream: `SystemCriticalPriority`.
     static let criticalPriority = 2_000_000_000
-    /// The memory that a node uses without any container. Unit: bytes.
+    /// The memory that a node uses without any container, in bytes.
     static let systemMemoryBytes = 512 << 20
 }

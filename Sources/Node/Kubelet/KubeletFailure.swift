@@ -1,6 +1,6 @@
 /// An error of the kubelet, with a reason for the pod's status and a message for the event.
 struct KubeletFailure: Error, Hashable, Sendable {
-    /// `CreateContainerConfigError`, `ErrImagePull`, `CrashLoopBackOff`, ...
+    /// The reason, such as `CreateContainerConfigError`, `ErrImagePull` or `CrashLoopBackOff`.
     var reason: String
     var message: String
 

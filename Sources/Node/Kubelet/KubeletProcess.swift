@@ -14,9 +14,8 @@ package import Simulation
 /// `PodActions` (the plan), `ContainerLauncher` (one container), `PodStatusGenerator` (the status).
 ///
 /// **Invariants**
-/// 1. It writes only the status of pods, its node and lease, mirror pods, tokens and events.
-/// 2. Stopping it (a crash) leaves the containers running; a new one finds them by their pods'
-///    uids.
+/// 1. The kubelet writes only pod statuses, its own Node and Lease, mirror pods, tokens and events.
+/// 2. If the kubelet stops or crashes, the containers keep running. A new kubelet finds them by their pods' UIDs.
 ///
 /// Differs: the kubelet has no device manager and no CPU manager.
 /// Upstream: kubernetes pkg/kubelet/kubelet.go.
@@ -115,7 +114,7 @@ package final class KubeletProcess: Sendable {
             ], level: 2)
     }
 
-    /// Watches pods after the other informers have synced, because a container's environment lists Services.
+    /// Starts watching pods once the other informers have synced, because a container's environment lists Services.
     private func followPods() async {
         guard (try? await context.informers.waitUntilSynced()) != nil else { return }
         await informer.run()
@@ -174,7 +173,7 @@ package final class KubeletProcess: Sendable {
     // MARK: - Static pods
 
     private func followManifests() async {
-        // A changed manifest defines a new pod with the same name, which waits until the old pod is gone.
+        // A changed manifest defines a new pod with the old pod's name. The new pod waits until the old pod is gone.
         var waiting: [Pod] = []
         let sources = StaticPodSources(context)
         let configuration = context.configuration

@@ -1,7 +1,7 @@
 import Encoding
 package import PodNetwork
 
-/// The parts of `https://192.168.2.204:6443`.
+/// A parsed server URL, such as `https://192.168.2.204:6443`.
 package struct ServerAddress: Equatable {
     package var isSecure: Bool
     package var host: String
@@ -22,7 +22,7 @@ package struct ServerAddress: Equatable {
 }
 
 extension ServerAddress {
-    /// Resolves the host, which must be an IP address or a name in `/etc/hosts`; otherwise nil.
+    /// Resolves the host. Returns nil unless the host is an IP address or a name in `/etc/hosts`.
     package func endpoint(in files: FileSystem) -> PodNetwork.Endpoint? {
         if let number = IPv4Address(host) { return PodNetwork.Endpoint(number, port) }
         let hosts = (try? files.read("/etc/hosts")).map { String(decoding: $0, as: UTF8.self) }

@@ -171,7 +171,7 @@ struct JQProgram: Applet {
             var reader = JSONReader()
             var total = 0
             while let bytes = try await source.read(upTo: .max) {
-                // An editor may have put a byte order mark in front.
+                // An editor may have put a byte order mark at the start of the input.
                 let skipped = total == 0 && bytes.starts(with: [0xef, 0xbb, 0xbf]) ? 3 : 0
                 total += bytes.count
                 guard total <= WorkBudget.valueBytes else {

@@ -11,14 +11,14 @@ package enum NodePrograms {
         let services: ServiceManager
         let runtime: NodeRuntime
 
-        /// A node with these services and this runtime.
+        /// Creates a node from its services and its runtime.
         package init(services: ServiceManager, runtime: NodeRuntime) {
             self.services = services
             self.runtime = runtime
         }
     }
 
-    /// Each program's name, and how to make it for the node on which it is run.
+    /// Each program's name, and a closure that creates the program for a given node.
     package static let all: [(name: String, make: @Sendable (Node) -> any Program)] = [
         ("systemctl", { SystemctlProgram(services: $0.services) }),
         ("journalctl", { JournalctlProgram(journal: $0.services.journal) }),

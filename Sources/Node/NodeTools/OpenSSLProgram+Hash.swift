@@ -2,7 +2,7 @@ import Digests
 import PKI
 import Userland
 
-/// The commands that compute the hash of a CA's public key, which `kubeadm join` asks for.
+/// The commands that compute the hash of a CA's public key. `kubeadm join` needs this hash.
 ///
 /// Differs: `openssl rsa -pubin` also takes an Ed25519 key, because a cluster's CA has one.
 extension OpenSSLProgram {

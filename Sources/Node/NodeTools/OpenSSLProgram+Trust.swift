@@ -51,7 +51,7 @@ extension OpenSSLProgram {
 
     /// Checks a certificate's issuer and dates. The exit code is 2 if it is not accepted.
     func verify(_ arguments: Arguments, _ call: Call) async throws -> Int32 {
-        // Reading the file throws an error if the file is missing.
+        // Read the file only to throw an error if it is missing.
         if let path = arguments["CAfile"] { _ = try await call.content(path) }
         let name = arguments[""] ?? "stdin"
         let chain = PEM.decode(try await call.text(of: arguments[""] ?? "-"), type: "CERTIFICATE")

@@ -1,6 +1,6 @@
 package import Simulation
 
-/// One end of a TCP connection: bytes to read, bytes to write, and perhaps TLS.
+/// One end of a TCP connection, with a byte stream in each direction and optional TLS.
 ///
 /// ```
 ///   client end                                 server end
@@ -11,15 +11,15 @@ package import Simulation
 /// not encrypted, because it never leaves the simulation.
 package final class Connection: ByteSource, ByteSink, PassageCarrier {
     package let local: Endpoint
-    /// The peer's address as this end sees it: for a client of a Service, the Service's address.
+    /// The peer's address as this end sees it. A client of a Service sees the Service's address.
     package let remote: Endpoint
-    /// At the server's end, the typed command that has opened the connection.
+    /// The typed command that opened the connection. Set only at the server's end.
     package let opener: TypedWork?
-    /// At the server's end, the servers that the typed command's connection has passed.
+    /// The servers through which the typed command's connection has passed. Set only at the server's end.
     package let passage: Passage?
-    /// At the server's end, the pass of a `Routine` that has opened the connection.
+    /// The `Routine` pass that opened the connection. Set only at the server's end.
     let pass: Routine.Pass?
-    /// The check that has opened the connection, if servers are not to log its requests.
+    /// The lab check that opened the connection. Set only if servers must not log the check's requests.
     let quietPeek = Peek.isQuiet ? Peek.current : nil
     let simulation: Simulation
     let inbound: Wire
@@ -55,7 +55,7 @@ package final class Connection: ByteSource, ByteSink, PassageCarrier {
         while let segment = try await inbound.next(upTo: limit) {
             switch segment {
             case .bytes(let bytes): return bytes
-            // A server without TLS gets the start of a TLS record, and refuses it like any other malformed line.
+            // A server without TLS reads the start of a TLS record, and rejects it as a malformed line.
             case .handshake(.clientHello): return Array("\u{16}\u{3}\u{1}\n".utf8.prefix(limit))
             case .handshake: continue
             }
@@ -77,7 +77,7 @@ package final class Connection: ByteSource, ByteSink, PassageCarrier {
         inbound.breakOff()
     }
 
-    /// Passes on all that arrives on either connection to the other, then closes both.
+    /// Copies data in both directions between the two connections, and then closes both.
     package func splice(with other: Connection) async {
         await withDiscardingTaskGroup { group in
             for (from, to) in [(self, other), (other, self)] {

@@ -1,14 +1,14 @@
 import Encoding
 
-/// The hosts that an open connection crosses. Their packet filters see its later packets and its replies.
+/// The hosts that an open connection crosses. Their packet filters see every packet, not just the first one.
 ///
 /// ```
 ///   client's host        a host between        server's host
 ///   OUTPUT ───────────▶  FORWARD ───────────▶  INPUT           requests
 ///   INPUT  ◀───────────  FORWARD ◀───────────  OUTPUT          replies
 /// ```
-/// These packets have the state `ESTABLISHED`. They keep the translation of the first packet,
-/// so only the table `filter` is run. A network policy applies only to the first packet.
+/// Packets after the first have the state `ESTABLISHED`. They keep the translation of the first packet, so only the
+/// table `filter` is run. A network policy applies only to the first packet.
 package struct ConnectionPath: Sendable {
     /// One host on the way.
     private struct Crossing: Sendable {
@@ -44,7 +44,7 @@ package struct ConnectionPath: Sendable {
 
     private var crossings: [Crossing] = []
 
-    /// Whether packets pass both ways: no rule stops them, and no cut lies between two of the hosts.
+    /// Whether packets pass in both directions, which requires that no rule and no network cut stops them.
     package var isOpen: Bool {
         for index in crossings.indices.dropFirst() {
             let host = crossings[index].host
@@ -64,7 +64,7 @@ package struct ConnectionPath: Sendable {
     /// The client's address as the last host's filter sees it, after any masquerading by earlier hosts.
     var lastSource: IPv4Address? { crossings.last?.packet.source.address }
 
-    /// Adds the next host. `isClient` says whether a process of the host itself has opened the connection.
+    /// Adds the next host. `isClient` is true if one of that host's own processes opened the connection.
     mutating func add(_ host: NetworkNamespace, seeing packet: Packet, isClient: Bool) {
         crossings.append(
             Crossing(

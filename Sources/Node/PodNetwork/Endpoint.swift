@@ -3,7 +3,7 @@ package import Encoding
 /// An address and a port: `10.96.0.1:443`.
 package struct Endpoint: Hashable, Comparable, Sendable, CustomStringConvertible {
     package var address: IPv4Address
-    /// 1 to 65535; 0 to let the system choose when listening.
+    /// The port, from 1 to 65535. A listener can pass 0 to let the system choose a port.
     package var port: Int
 
     package init(_ address: IPv4Address, _ port: Int) {
@@ -30,7 +30,7 @@ package enum SocketError: Error, Hashable, Sendable {
     case timedOut
     /// EADDRINUSE.
     case addressInUse
-    /// EADDRNOTAVAIL: the address is not one of this namespace's.
+    /// EADDRNOTAVAIL: the address does not belong to this namespace.
     case addressNotAvailable
     /// EACCES: the port is only for privileged processes.
     case permissionDenied

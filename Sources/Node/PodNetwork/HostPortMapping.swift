@@ -1,4 +1,4 @@
-/// A port of a host that leads to a port of one of its pods: `hostPort`.
+/// A `hostPort`: forwards a port on a host to a port of one of the host's pods.
 ///
 /// Upstream: containernetworking plugins `portmap`.
 package struct HostPortMapping: Hashable, Sendable {

@@ -1,7 +1,7 @@
 package import Encoding
 package import Simulation
 
-/// Gives pods their addresses: from blocks of 64 that belong to a node, taken in order.
+/// Allocates pod addresses sequentially. Each node owns blocks of 64 addresses.
 ///
 /// ```
 ///   server5-node1    10.244.191.192/26  full ──▶ 10.244.0.0/26, the first block that nobody has
@@ -16,7 +16,7 @@ package final class IPAM: Sendable {
         var used: Set<IPv4Address> = []
         /// The allocated addresses, by sandbox ID.
         var holders: [String: IPv4Address] = [:]
-        /// For each node, the position within its blocks of the next address to allocate.
+        /// For each node, the offset of the next address to allocate within the node's blocks.
         var next: [String: Int] = [:]
     }
     private let state: Confined<State>
@@ -38,7 +38,7 @@ package final class IPAM: Sendable {
         state.value.next[node] = firstOffset
     }
 
-    /// If the node has no block, assigns it the first free block of up to 64 addresses.
+    /// Assigns the first free block of up to 64 addresses to the node, unless the node already has a block.
     package func admit(_ node: String) {
         let size = IPv4Block(pool.base, prefixLength: max(26, pool.prefixLength))
         if blocks(of: node).isEmpty, let block = freeBlock(like: size) { assign(block, to: node) }
@@ -74,10 +74,10 @@ package final class IPAM: Sendable {
         return nil
     }
 
-    /// The blocks that `node` gives addresses from.
+    /// The blocks from which `node` allocates addresses.
     package func blocks(of node: String) -> [IPv4Block] { state.value.blocks[node] ?? [] }
 
-    /// Like `allocate(on:)`, and records the sandbox, so that `release(of:)` can free the address.
+    /// Like `allocate(on:)`, but also records the sandbox, so that `release(of:)` can free the address.
     package func allocate(on node: String, for sandboxID: String) -> IPv4Address? {
         let address = allocate(on: node)
         state.value.holders[sandboxID] = address

@@ -1,4 +1,4 @@
-/// The path of a connection's first packet, or of a datagram, and where it ended.
+/// The path that a datagram or a connection's first packet took, and the place where that path ended.
 ///
 /// The network adds a journey to the `Trail` for each such packet of a typed command.
 package struct Journey: Sendable {
@@ -7,19 +7,19 @@ package struct Journey: Sendable {
     /// The machine on which the sender runs.
     package let sourceHost: String
     package let isFromPod: Bool
-    /// Whether a proxy opened this connection on behalf of an incoming connection.
+    /// Whether a proxy opened this connection in order to relay an incoming connection.
     package let isRelayed: Bool
     package let transport: PacketRules.Transport
-    /// The destination as the sender wrote it.
+    /// The destination that the sender specified.
     package let dialled: Endpoint
-    /// The changes of the destination, in their order.
+    /// The rewrites of the destination, in the order in which they happened.
     package var rewrites: [Rewrite]
     package var end: End
 
     /// The destination after all rules.
     package var target: Endpoint { rewrites.last?.target ?? dialled }
 
-    /// A change of the destination by a machine's kernel.
+    /// One rewrite of the packet's destination, made by a machine's kernel.
     package struct Rewrite: Sendable {
         package let host: String
         /// The chain that has the rule; nil for IPVS.
@@ -29,13 +29,13 @@ package struct Journey: Sendable {
 
     /// Where the packet stopped. Each `host` is a machine's name.
     package enum End: Hashable, Sendable {
-        /// `process` is nil where no program of the machine owns the port.
+        /// A listener accepted the packet. `process` is nil if no program of the machine owns the port.
         case accepted(host: String, process: String?)
-        /// `listening` are the ports that are open at the target instead.
+        /// The port is closed. `listening` holds the ports that are open at the target.
         case nobodyListens(host: String, listening: [Endpoint])
         case rejected(host: String, chain: String?)
         case dropped(host: String, chain: String?)
-        /// Nobody on the networks of `host` has the destination's address.
+        /// No machine on the networks of `host` has the destination address.
         case unknownAddress(host: String)
         /// The next machine is off, or its interface is down.
         case hostDown(host: String)

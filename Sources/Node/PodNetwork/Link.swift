@@ -1,7 +1,7 @@
 import Simulation
 package import Encoding
 
-/// An address of an interface with the length of its network's prefix: `10.22.0.2/24`.
+/// An interface's address and its network prefix length, such as `10.22.0.2/24`.
 package struct InterfaceAddress: Hashable, Sendable, CustomStringConvertible {
     package let address: IPv4Address
     package let network: IPv4Block
@@ -29,9 +29,9 @@ package struct Link: Sendable {
     package enum Kind: String, Sendable {
         /// The local network of the hosts.
         case ether
-        /// One end of a cable whose other end is in `peer`.
+        /// One end of a virtual cable. The other end is in the namespace `peer`.
         case veth
-        /// A switch for the links that name it as `master`.
+        /// A switch that connects the links whose `master` is this bridge.
         case bridge
         case dummy
     }
@@ -41,14 +41,14 @@ package struct Link: Sendable {
     package let index: Int
     package let mac: String
     package internal(set) var addresses: [InterfaceAddress] = []
-    /// Boxed in an object, because a weak reference would make each copy of a link slow.
+    /// The peer is boxed in an object, because a weak reference in the struct would slow down each copy of a link.
     fileprivate var otherEnd: WeakNamespace?
     package internal(set) var peerIndex = 0
     package var master: String?
     package var isUp = true
     package var mtu = 1500
 
-    /// Where the other end of a veth is.
+    /// The namespace that holds the other end of a veth pair.
     package var peer: NetworkNamespace? { otherEnd?.value }
 }
 
@@ -63,10 +63,10 @@ package struct IPRoute: Hashable, Sendable {
     package let destination: IPv4Block
     package let gateway: IPv4Address?
     package let device: String
-    /// What added the route, if not an administrator: `kernel`, `bird`.
+    /// What added the route, such as `kernel` or `bird`; nil if an administrator added it.
     package let origin: String?
 
-    /// All addresses, as the default route's destination.
+    /// The block of all addresses, which is the destination of the default route.
     package static let everywhere = IPv4Block(.any, prefixLength: 0)
 
     /// Without a gateway, the destination is directly on the device's network.
@@ -85,7 +85,7 @@ extension NetworkNamespace {
     /// The interface called `name`.
     package func link(_ name: String) -> Link? { position(ofLink: name).map { links[$0] } }
 
-    /// The index of an interface. This avoids copying links, of which a node has one per pod.
+    /// The index of an interface. Using the index avoids copying the links; a node has one link per pod.
     private func position(ofLink name: String) -> Int? {
         let links = links
         return links.indices.first { links[$0].name == name }
@@ -96,7 +96,7 @@ extension NetworkNamespace {
         if let index = position(ofLink: name) { change(&links[index]) }
     }
 
-    /// Adds an interface, unless one has that name.
+    /// Adds an interface, unless an interface with that name exists.
     package func addLink(_ name: String, _ kind: Link.Kind) {
         guard link(name) == nil else { return }
         var random = SeededGenerator(seed: 0, stream: self.name + name)
@@ -124,7 +124,7 @@ extension NetworkNamespace {
         }
     }
 
-    /// Gives an interface an address, and a route to that address's network.
+    /// Adds an address to an interface, and adds a route to that address's network.
     package func addAddress(_ address: InterfaceAddress, to name: String) {
         guard link(name)?.addresses.contains(address) == false else { return }
         changeLink(name) { $0.addresses.append(address) }
@@ -140,7 +140,7 @@ extension NetworkNamespace {
         updateAddresses()
     }
 
-    /// Deletes an interface with its routes, and the other end if it is a veth.
+    /// Deletes an interface and its routes. For a veth pair, also deletes the other end.
     package func removeLink(_ name: String) {
         guard let link = link(name) else { return }
         links.removeAll { $0.name == name }
@@ -152,7 +152,7 @@ extension NetworkNamespace {
         }
     }
 
-    /// The route with the longest prefix that contains `address`.
+    /// The most specific route (longest prefix) to `address`.
     package func route(to address: IPv4Address) -> IPRoute? {
         let routes = routes
         return routes.indices.lazy.filter { routes[$0].destination.contains(address) }

@@ -3,13 +3,13 @@ package import Simulation
 
 /// The network as one host or one pod sees it: its addresses, listeners and outgoing connections.
 ///
-/// Upstream: Linux network namespaces(7). All containers of a pod share one.
+/// Upstream: Linux network namespaces(7). All containers of a pod share one namespace.
 package final class NetworkNamespace: Sendable {
     package let name: String
     package let network: SimulatedNetwork
-    /// The node's own namespace when this one is a pod's; nil for a node.
+    /// For a pod, the namespace of the pod's node; nil for a node.
     package let host: NetworkNamespace?
-    /// How far away a host is. Unit: one-way latency to the cluster's local network.
+    /// The one-way latency from the host to the cluster's local network.
     let distance: Duration
     private struct State {
         var addresses: [IPv4Address] = []
@@ -26,7 +26,7 @@ package final class NetworkNamespace: Sendable {
     }
     private let state: Confined<State>
 
-    /// Answers one datagram (a DNS query) with another, or with nothing.
+    /// Answers one datagram, such as a DNS query. Returns the reply, or nil to send no reply.
     package typealias DatagramHandler =
         @Sendable (_ datagram: [UInt8], _ from: Endpoint) async -> [UInt8]?
 
@@ -41,10 +41,10 @@ package final class NetworkNamespace: Sendable {
         state = Confined(network.simulation, State())
     }
 
-    /// The addresses of all interfaces but `lo`; those of `eth0` come first.
+    /// The addresses of all interfaces except `lo`. The addresses of `eth0` come first.
     package var addresses: [IPv4Address] { state.value.addresses }
 
-    /// A namespace that is down (its node has lost power) neither sends nor answers.
+    /// Whether the namespace is up. After its node loses power, a namespace neither sends nor answers packets.
     package var isUp: Bool {
         get { state.value.isUp }
         set {
@@ -65,7 +65,7 @@ package final class NetworkNamespace: Sendable {
         _modify { yield &state.value.links }
     }
 
-    /// The routing table, without what the pod network announces (`SimulatedNetwork.announce`).
+    /// The routing table, excluding the routes that the pod network announces (`SimulatedNetwork.announce`).
     package var routes: [IPRoute] {
         get { state.value.routes }
         _modify { yield &state.value.routes }
@@ -78,7 +78,7 @@ package final class NetworkNamespace: Sendable {
 
     func updateAddresses() { state.value.addresses = links.flatMap { $0.addresses.map(\.address) } }
 
-    /// The listening sockets by port, then the open connections by age, as `ss` lists them.
+    /// The sockets in the order that `ss` uses: listening sockets by port, then open connections by age.
     package var sockets: [Socket] {
         state.value.listeners.values.joined().map { Socket(local: $0.local, owner: $0.owner) }
             .sorted { ($0.local.port, $0.local) < ($1.local.port, $1.local) }
@@ -165,7 +165,7 @@ package final class NetworkNamespace: Sendable {
 
     /// A local port for one outgoing connection.
     func ephemeralPort() -> Int {
-        // Checks and passes use a separate range, so that they do not shift the ports that commands show.
+        // Lab checks and `Routine` passes use a separate range, so that they do not shift the ports of commands.
         if Peek.isActive || Routine.pass != nil {
             return network.simulation.random("ports of checks").int(in: 61_000..<65_536)
         }
@@ -179,11 +179,11 @@ package final class NetworkNamespace: Sendable {
     }
 }
 
-/// A port on which a server takes connections.
+/// A port on which a server accepts connections.
 package final class Listener: Sendable {
     package let local: Endpoint
     let owner = Socket.Owner.current
-    /// An object that clients use directly instead of a protocol, such as the files of an NFS server.
+    /// An object that clients access directly, without a network protocol, such as the files of an NFS server.
     package let offer: Confined<(any Sendable)?>
     private let namespace: NetworkNamespace
     private let arrivals: Mailbox<Connection>

@@ -19,7 +19,7 @@ package final class PacketCapture: Sendable {
     let namespace: NetworkNamespace
     package let frames: Mailbox<Frame>
 
-    /// Starts to capture; `stop` must follow.
+    /// Starts capturing. The caller must call `stop` later.
     package init(_ namespace: NetworkNamespace) {
         self.namespace = namespace
         frames = Mailbox(namespace.network.simulation)
@@ -46,7 +46,7 @@ struct CapturePoints: Sendable {
         }
     }
 
-    /// Shows one packet of the client, or of the server, at each point.
+    /// Records one packet from the client or the server at each capture point.
     func show(_ flags: String, _ payload: [UInt8] = [], isReply: Bool = false) {
         for point in isReply ? points.reversed() : points
         where point.capture.frames.count < Defaults.captureBacklog {
@@ -60,7 +60,7 @@ struct CapturePoints: Sendable {
         }
     }
 
-    /// What a `Wire` calls for one direction; nil if nothing captures.
+    /// The callback that a `Wire` calls for one direction; nil if no capture is running.
     func tap(isReply: Bool) -> (@Sendable ([UInt8]?) -> Void)? {
         if points.isEmpty { return nil }
         return { show($0 == nil ? "F." : "P.", $0 ?? [], isReply: isReply) }

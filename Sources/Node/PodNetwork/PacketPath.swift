@@ -14,7 +14,7 @@ struct PacketPath {
     private(set) var captured = CapturePoints()
     /// The hosts that the packet has crossed so far.
     private(set) var crossed = ConnectionPath()
-    /// Why the packet did not arrive; nil if it arrived, or if no host has its address.
+    /// Why the packet did not arrive. Nil if the packet arrived, and also if no host has the destination address.
     var obstacle: Journey.End?
     private var rewrites: [Journey.Rewrite] = []
     /// The last machine that the packet has reached.
@@ -23,7 +23,7 @@ struct PacketPath {
     private let source: NetworkNamespace
     private var network: SimulatedNetwork { source.network }
 
-    /// One step of forwarding: out of `link` to `next`.
+    /// One forwarding step, in which the packet leaves through `link` and arrives at `next`.
     private struct Hop {
         let link: Link
         let next: NetworkNamespace
@@ -100,7 +100,7 @@ struct PacketPath {
         throw .timedOut
     }
 
-    /// Returns the receiver if it is the pod itself or on its bridge; nil if the host must route.
+    /// Returns the receiver if it is the sending pod itself or shares that pod's bridge; nil if the host must route.
     private mutating func leavePod(for host: NetworkNamespace) throws(SocketError)
         -> NetworkNamespace?
     {
@@ -165,7 +165,7 @@ struct PacketPath {
         return hop
     }
 
-    /// Runs `passes`, and notes the rule that stops the packet.
+    /// Runs the closure `passes`, and records the rule that stops the packet, if any.
     private mutating func filter(
         _ walk: inout RuleWalk, on host: NetworkNamespace,
         _ passes: (inout RuleWalk) throws(SocketError) -> Void
@@ -190,7 +190,7 @@ struct PacketPath {
         case .bridge: next = Self.member(of: link.name, on: host, owning: address)
         case .dummy: throw .timedOut
         case .ether where route.destination == IPRoute.everywhere:
-            // This lookup replaces the router and the routes that the pod network announces.
+            // This lookup stands in for the router and for the routes that the pod network announces.
             next = network.owner(of: address).map { $0.host ?? $0 }
             if next === host || next == nil && address.bits >> 24 == 10 { throw .timedOut }
         case .ether: next = network.owner(of: route.gateway ?? address, askedBy: host)
@@ -205,7 +205,7 @@ struct PacketPath {
         host.links.first { $0.master == bridge && $0.isUp && $0.peer?.owns(address) == true }?.peer
     }
 
-    /// A connection times out if the receiver has no route for its answer.
+    /// Times out the connection if the receiver has no route back to the sender.
     private mutating func checkWayBack(from receiver: NetworkNamespace) throws(SocketError)
         -> NetworkNamespace
     {

@@ -2,8 +2,8 @@ package import Encoding
 
 /// The ingress and egress rules of one pod, which Calico writes into its host's packet filter.
 ///
-/// A direction without rules (nil) is open. With rules, traffic that no rule allows is silently
-/// dropped.
+/// If the rules for a direction are nil, all traffic in that direction is allowed. Otherwise, traffic that no rule
+/// allows is silently dropped.
 package struct PodPolicy: Hashable, Sendable {
     package var ingress: [Rule]?
     package var egress: [Rule]?
@@ -27,9 +27,9 @@ package struct PodPolicy: Hashable, Sendable {
 
     /// Allows traffic with the given peers on the given ports.
     package struct Rule: Hashable, Sendable {
-        /// Nil allows all peers.
+        /// The allowed peers; nil allows all peers.
         package var peers: Peers?
-        /// Nil allows all ports.
+        /// The allowed ports; nil allows all ports.
         package var ports: [Ports]?
 
         package init(peers: Peers? = nil, ports: [Ports]? = nil) {
@@ -70,10 +70,10 @@ package struct PodPolicy: Hashable, Sendable {
 }
 
 extension SimulatedNetwork {
-    /// The policy, at either end, that blocks a connection, if any. `target` is the destination after DNAT.
+    /// Finds the egress or ingress policy that blocks a connection, if any. `target` is the destination after DNAT.
     ///
-    /// Ingress rules match `seenAs`, the source address that the packet has on the pod's host; nil if no rule can have
-    /// changed it. A pod is always reached from its own host, or else no probe would succeed.
+    /// Ingress rules match `seenAs`, the packet's source address on the pod's host. `seenAs` is nil if no rule could
+    /// have changed that address. A pod's own host can always reach the pod, because probes would fail otherwise.
     func policyObstacle(
         from source: NetworkNamespace, seenAs: IPv4Address?, to target: Endpoint,
         in pod: NetworkNamespace, _ transport: PacketRules.Transport

@@ -1,24 +1,24 @@
 package import Simulation
 
-/// For connections that carry a stream without a `Wire`, such as `kubectl logs -f`.
+/// Support for connections that carry a stream without a `Wire`, as `kubectl logs -f` does.
 extension SimulatedNetwork.Route {
-    /// Returns when no cut and no packet rule blocks the connection; at once if none does.
+    /// Waits until no cut and no packet rule blocks the connection. Returns immediately if the connection is open.
     package func waitUntilOpen() async throws(CancellationError) {
         while !path.isOpen { try await namespace.network.changes.wait() }
     }
 
-    /// Returns when a cut or a packet rule blocks the connection.
+    /// Waits until a cut or a packet rule blocks the connection.
     package func waitUntilBlocked() async throws(CancellationError) {
         while path.isOpen { try await namespace.network.changes.wait() }
     }
 
-    /// `channel` as the other end of the connection uses it: reads and writes wait while the connection is blocked.
+    /// Wraps `channel` for the remote end, so that reads and writes wait while the connection is blocked.
     package func carrying(bothWays channel: any ByteSource & ByteSink) -> any ByteSource & ByteSink
     {
         RoutedChannel(source: carrying(channel), sink: channel, route: self)
     }
 
-    /// `source` as the other end of the connection reads it: no bytes arrive while the connection is blocked.
+    /// Wraps `source` for the remote end, so that no bytes arrive while the connection is blocked.
     package func carrying(_ source: any ByteSource) -> any ByteSource {
         RoutedSource(source: source, route: self)
     }

@@ -1,9 +1,9 @@
 import Encoding
 
-/// Marks the current task's connections as those of a scenario's set-up script.
+/// Marks the current task's connections as coming from a scenario's set-up script.
 ///
-/// A learner or a checker may try a name such as `shop.example.com` before it exists in the cluster.
-/// A set-up script depends on its addresses, so each unreachable outside address is noted as a gap.
+/// A learner or a checker may try a name such as `shop.example.com` before it exists in the cluster. A set-up script,
+/// however, needs every address that it uses, so each unreachable outside address is noted as a gap.
 package enum SetUpTraffic {
     /// Whether the current task works for a set-up script.
     @TaskLocal package static var isCurrent = false

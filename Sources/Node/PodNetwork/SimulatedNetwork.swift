@@ -7,8 +7,8 @@ package import Simulation
 /// 1. the packet rules of each host on the way may rewrite, reject or drop it (`PacketRules`);
 /// 2. the host's routing table names the next host or pod (`PacketPath`);
 /// 3. faults between two hosts (a partition, a dead host) make it time out;
-/// 4. the network policies of both pods let it pass, or it times out, too (`PodPolicy`);
-/// 5. the port is looked up: a listener takes it, or it is refused.
+/// 4. the connection also times out if the network policy of either pod blocks it (`PodPolicy`);
+/// 5. a listener on the port accepts the connection; without a listener, the connection is refused.
 ///
 /// Packet rules and cuts also act on replies, and on a connection that is open already (`ConnectionPath`).
 ///
@@ -19,13 +19,13 @@ package final class SimulatedNetwork: Sendable {
     /// up, a cut is made or healed, or a host's rules change.
     package let changes: WaitQueue
     private struct State {
-        /// Shape: host name to namespace name (under `/run/netns`) to namespace.
+        /// The namespaces under `/run/netns`, by host name and then by namespace name.
         var named: [String: [String: NetworkNamespace]] = [:]
         var captures: [PacketCapture] = []
         var blocks: [(block: IPv4Block, host: IPv4Address)] = []
         var announced: Set<IPv4Block> = []
         var owners: [IPv4Address: NetworkNamespace] = [:]
-        /// The hosts that answer ARP for an address that no interface has. Order: the latest is last.
+        /// For each address that is not assigned to an interface, the hosts that answer ARP for it, newest last.
         var answered: [IPv4Address: [NetworkNamespace]] = [:]
         var rules: [ObjectIdentifier: PacketRules] = [:]
         /// The pairs of hosts between which packets are dropped, one entry per direction.
@@ -55,7 +55,7 @@ package final class SimulatedNetwork: Sendable {
         return host
     }
 
-    /// A host is on a /24 network whose first address is the router.
+    /// Configures the addresses of a host. The host is on a /24 network whose first address is the router.
     private func configure(_ host: NetworkNamespace, _ addresses: [IPv4Address]) {
         host.addLink("eth0", .ether)
         host.setAddresses([], of: "eth0")
@@ -88,12 +88,12 @@ package final class SimulatedNetwork: Sendable {
         state.value.named[host.name]?[name]
     }
 
-    /// The namespaces on `host`, by name.
+    /// The namespaces on `host`, sorted by name.
     package func namespaces(on host: NetworkNamespace) -> [NetworkNamespace] {
         (state.value.named[host.name] ?? [:]).values.sorted { $0.name < $1.name }
     }
 
-    /// Connects `pod` as Calico does: by the veth `device`, a route to it, and a link-local gateway.
+    /// Connects `pod` as Calico does. Adds the veth `device`, a route to the pod, and a link-local gateway.
     ///
     /// Differs: other hosts reach a Calico pod directly, without a tunnel, and its traffic out of the
     /// cluster is not masqueraded.
@@ -116,8 +116,8 @@ package final class SimulatedNetwork: Sendable {
         }
     }
 
-    /// Lets `host` start or stop answering ARP for an address that no interface has, so that it gets
-    /// the packets for it.
+    /// Makes `host` start or stop answering ARP for an address that is not assigned to any interface. While the host
+    /// answers, it receives the packets for that address.
     package func setAnswering(
         _ isAnswering: Bool, for address: IPv4Address, by host: NetworkNamespace
     ) {
@@ -125,7 +125,7 @@ package final class SimulatedNetwork: Sendable {
         if isAnswering { state.value.answered[address, default: []].append(host) }
     }
 
-    /// The routes to the blocks that the other hosts have announced.
+    /// The routes from `host` to the address blocks announced by other hosts.
     package func announcedRoutes(for host: NetworkNamespace) -> [IPRoute] {
         state.value.blocks.filter { host.host == nil && !host.owns($0.host) }.map {
             IPRoute($0.block, via: $0.host, device: "eth0", origin: "bird")
@@ -152,7 +152,7 @@ package final class SimulatedNetwork: Sendable {
         state.value.owners[address] ?? state.value.answered[address]?.last
     }
 
-    /// The owner of `address`. If several hosts answer ARP for it, one that `asker` can reach is preferred.
+    /// The owner of `address`. If several hosts answer ARP for the address, prefers a host that `asker` can reach.
     func owner(of address: IPv4Address, askedBy asker: NetworkNamespace) -> NetworkNamespace? {
         state.value.owners[address] ?? state.value.answered[address]?.last { connects(asker, $0) }
             ?? owner(of: address)
@@ -176,14 +176,14 @@ package final class SimulatedNetwork: Sendable {
         noteChange()
     }
 
-    /// Ends all cuts between the hosts of these names.
+    /// Ends all cuts between the hosts in `names`.
     package func removeCuts(among names: [String]) {
         let names = Set(names)
         state.value.cuts = state.value.cuts.filter { !names.isSuperset(of: [$0.from, $0.to]) }
         noteChange()
     }
 
-    /// Wakes the tasks that wait for `changes`, and tells the simulation.
+    /// Wakes the tasks that wait for `changes`, and notifies the simulation.
     package func noteChange() {
         simulation.noteChange()
         changes.wakeAll()
@@ -229,8 +229,8 @@ package final class SimulatedNetwork: Sendable {
 
     /// The latency of one message from `source` to the listener at `remote`; nil if it is lost.
     ///
-    /// No reply is needed, so this works even across a cut in the other direction. Both hosts are peers that listen on
-    /// the same port, and a message can take the connection that either of them has opened.
+    /// No reply is needed, so a cut in the opposite direction does not matter. The two hosts are peers that listen on
+    /// the same port, so the message can use a connection that either host has opened.
     package func passage(from source: NetworkNamespace, to remote: Endpoint) -> Duration? {
         guard source.isUp, let target = owner(of: remote.address), target.isUp,
             target.listener(at: remote) != nil, !isCut(source.name, target.name),
@@ -240,7 +240,7 @@ package final class SimulatedNetwork: Sendable {
         return Defaults.wireLatency + source.distance + target.distance
     }
 
-    /// Whether the packet rules of two hosts let through an open connection from `client` to a port of `server`.
+    /// Whether the packet rules of both hosts allow an open connection from `client` to a port of `server`.
     private func filtersPass(from client: NetworkNamespace, to server: NetworkNamespace, port: Int)
         -> Bool
     {
@@ -259,12 +259,12 @@ package final class SimulatedNetwork: Sendable {
         package var namespace: NetworkNamespace
         /// The destination after the packet rules.
         package var endpoint: Endpoint
-        /// Unit: one-way latency.
+        /// The one-way latency.
         package var latency: Duration
         /// Used to check later whether a connection along this route still carries packets.
         package var path: ConnectionPath
 
-        /// The server's external endpoint, even if the client has dialed `localhost`.
+        /// The server's external endpoint, even if the client connected to `localhost`.
         package var server: Endpoint {
             guard endpoint.address.isLoopback, let address = namespace.addresses.first else {
                 return endpoint
@@ -273,8 +273,8 @@ package final class SimulatedNetwork: Sendable {
         }
     }
 
-    /// Opens a TCP connection. If the first packet is lost and no rule has touched it, it is resent after 1, 3, 7,
-    /// ... seconds, as in TCP. So a client that connects just before a new Service gets its rule does not hang.
+    /// Opens a TCP connection. A lost first packet is resent after 1, 3, 7, ... seconds, as in TCP, unless a rule has
+    /// acted on it. So a client does not hang if it connects just before a new Service gets its rule.
     func connect(
         from source: NetworkNamespace, to remote: Endpoint
     ) async throws(SocketError) -> Connection {
@@ -324,7 +324,7 @@ package final class SimulatedNetwork: Sendable {
         return (path.journey(to: route.namespace), connection)
     }
 
-    /// The handshake of a connection whose first packet arrives.
+    /// Performs the handshake for a connection whose first packet has arrived.
     private func open(_ path: PacketPath, along route: Route, from source: NetworkNamespace)
         async throws(SocketError) -> Connection
     {

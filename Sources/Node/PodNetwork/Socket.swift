@@ -2,7 +2,7 @@
 package struct Socket: Sendable {
     package var transport = PacketRules.Transport.tcp
     package let local: Endpoint
-    /// Nil for a socket that listens.
+    /// The peer's address; nil for a listening socket.
     package var remote: Endpoint?
     package var owner: Owner?
 

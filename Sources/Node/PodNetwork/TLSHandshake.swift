@@ -2,10 +2,10 @@ import Simulation
 
 /// The certificates that a server presents and requests in its TLS handshake.
 package struct TLSServerOptions: Sendable {
-    /// DER, leaf first. If it is empty, the server refuses each name for which it has no other chain.
+    /// The DER certificates, leaf first. If empty, the server accepts only names for which `chainForName` has a chain.
     package var certificateChain: [[UInt8]]
     package var requestsClientCertificate: Bool
-    /// The chain for the name that a client asks for (SNI); nil keeps `certificateChain`.
+    /// Returns the chain for the name that a client requests (SNI), or nil to use `certificateChain`.
     package var chainForName: @Sendable (String) -> [[UInt8]]? = { _ in nil }
 
     package init(certificateChain: [[UInt8]], requestsClientCertificate: Bool = false) {
@@ -17,7 +17,7 @@ package struct TLSServerOptions: Sendable {
 /// The certificates that a client presents in its TLS handshake.
 package struct TLSClientOptions: Sendable {
     package var serverName: String
-    /// DER, leaf first; empty for none.
+    /// The DER certificates, leaf first; empty if the client presents no certificate.
     package var certificateChain: [[UInt8]]
 
     package init(serverName: String, certificateChain: [[UInt8]] = []) {
@@ -28,7 +28,7 @@ package struct TLSClientOptions: Sendable {
 
 /// What both ends know of each other after the handshake.
 package struct TLSSession: Sendable {
-    /// The peer's certificates, not yet verified; DER, leaf first.
+    /// The peer's DER certificates, leaf first. They have not been verified yet.
     package var peerCertificateChain: [[UInt8]]
     package var serverName: String
 }
@@ -39,7 +39,7 @@ package enum TLSError: Error, Hashable, Sendable {
     case notTLS
     case closed
     case cancelled
-    /// The other end refused: `unknown ca`, `bad certificate`.
+    /// The other end rejected the handshake with an alert, such as `unknown ca` or `bad certificate`.
     case alert(String)
 }
 
@@ -70,7 +70,7 @@ extension Connection {
         }
     }
 
-    /// The server's side. A client that sends plain bytes gets `.notTLS`; its bytes are lost.
+    /// Runs the server's side of the handshake. If the client sends plain bytes, discards them and throws `.notTLS`.
     package func acceptTLS(_ options: TLSServerOptions) async throws(TLSError) -> TLSSession {
         guard case .handshake(.clientHello(let serverName)) = try await nextTLS() else {
             throw .notTLS

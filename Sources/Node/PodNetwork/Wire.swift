@@ -6,7 +6,7 @@ import Simulation
 ///
 /// Differs: a blocked connection waits until packets pass again; Linux gives up after about 15 minutes.
 final class Wire: Sendable {
-    /// What travels: bytes, or one message of a TLS handshake.
+    /// A unit of transfer: either bytes or one message of a TLS handshake.
     enum Segment: Sendable {
         case bytes([UInt8])
         case handshake(TLSMessage)
@@ -56,7 +56,7 @@ final class Wire: Sendable {
         readers.wakeAll()
     }
 
-    /// The next segment, at most `limit` bytes of it; nil once the sender has ended.
+    /// Returns at most `limit` bytes of the next segment; nil after the sender has closed its side.
     func next(upTo limit: Int = .max) async throws(CancellationError) -> Segment? {
         while state.value.segments.isEmpty {
             if state.value.isEnded || state.value.isBroken { return nil }

@@ -1,6 +1,6 @@
 import Simulation
 
-/// Batches all changes of one instant into one sync, like upstream's bounded-frequency runner.
+/// Batches simultaneous changes into one sync, like upstream's bounded-frequency runner.
 final class ChangeRunner: Sendable {
     private let simulation: Simulation
     private let isDirty: Confined<Bool>

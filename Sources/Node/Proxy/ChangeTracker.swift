@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// The objects of one kind that kube-proxy's rules reflect, and the changes that have not been synced yet.
+/// Tracks one kind of object: the objects already in kube-proxy's rules, and the changes not yet synced.
 ///
 /// A sync takes only the changes, so its cost does not grow with the number of objects.
 ///

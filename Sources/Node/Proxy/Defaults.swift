@@ -12,8 +12,8 @@ enum Defaults {
     static let syncTime: Duration = .milliseconds(50)
     /// Marks packets that are to be masqueraded. Upstream: `masqueradeBit` 14.
     static let masqueradeMark: UInt32 = 0x4000
-    /// Serves `/proxyMode` on the loopback address. Upstream: `metricsBindAddress`.
+    /// The port that serves `/proxyMode` on the loopback address. Upstream: `metricsBindAddress`.
     static let metricsPort = 10_249
-    /// How many endpoints the userspace mode tries for one connection. Unit: endpoints.
+    /// How many endpoints the userspace mode tries for one connection.
     static let userspaceAttempts = 4
 }

@@ -11,10 +11,10 @@ import Simulation
 ///             ├─▶ ProxyPlan ─▶ Proxier ─▶ iptables, nftables, ipvs or userspace
 ///   slices  ──┘
 /// ```
-/// The rules stay when the process ends, as iptables' do.
+/// Like real iptables rules, the rules remain after the process ends.
 ///
-/// A sync uses the content that the caches have when it starts. Packets follow the old rules until
-/// it ends, and the next sync waits for `minSyncPeriod`. That is why a rollout can lose requests.
+/// A sync reads the caches once, at its start. Packets follow the old rules until the sync ends, and the next sync
+/// waits for `minSyncPeriod`. That is why a rollout can lose requests.
 ///
 /// Differs: a sync of kube-proxy always takes 50 ms, however many Services there are.
 package final class KubeProxyProcess: Sendable {
@@ -32,7 +32,7 @@ package final class KubeProxyProcess: Sendable {
     private let runner: ChangeRunner
     private let configuration: ProxyConfiguration
     private let proxier: Proxier
-    /// An index of the Services that have a health check port. They all have the empty key.
+    /// An index of the Services that have a health check port. All of them are stored under the empty key.
     private let checkedServices: InformerIndex<Service>
     private let state: Confined<State>
 
@@ -42,8 +42,8 @@ package final class KubeProxyProcess: Sendable {
         let zone: String?
         var time: SimulatedInstant
 
-        /// Advances `time` to when the last full sync before `end` would have run if no periodic
-        /// pass had been skipped.
+        /// Accounts for skipped periodic passes. Advances `time` to the moment of the last full sync that would have
+        /// run before `end`.
         mutating func skipFullSyncs(upTo end: SimulatedInstant, passesEvery period: Duration) {
             let cycle = period * Int((Defaults.fullSyncPeriod / period).rounded(.up))
             time = time.advanced(by: cycle * Int(time.duration(to: end) / cycle))
@@ -54,7 +54,7 @@ package final class KubeProxyProcess: Sendable {
         var ports = ServicePortCounts()
         var services = ChangeTracker<Service>()
         var slices = ChangeTracker<EndpointSlice>()
-        /// Nil before the first sync.
+        /// The inputs of the last sync; nil before the first sync.
         var written: LastSync?
         var needsZone = false
         var zone: String?

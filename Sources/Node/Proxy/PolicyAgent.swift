@@ -33,7 +33,7 @@ package final class PolicyAgent: Sendable {
         runner = ChangeRunner(client.simulation)
     }
 
-    /// Runs until the task is cancelled; the rules stay.
+    /// Runs until the task is cancelled. The rules remain afterwards.
     package func run() async {
         let rules = host.network.rules(of: host)
         rules.policyAgents.insert(ObjectIdentifier(self))
@@ -52,7 +52,7 @@ package final class PolicyAgent: Sendable {
             group.addTask { [self] in await policies.run() }
             do {
                 try await policies.waitUntilSynced()
-                // An earlier agent may have left the rules of policies that were deleted since.
+                // An earlier agent may have left behind rules for policies that have since been deleted.
                 if policies.count == 0 { rules.policy = { _ in nil } }
                 while policies.count == 0 { try await runner.waitForChange() }
                 informers.run(in: &group)
@@ -64,8 +64,8 @@ package final class PolicyAgent: Sendable {
         }
     }
 
-    /// Felix's rules drop the traffic of a Calico interface that they do not list. So a pod that
-    /// starts while no agent is running gets an address, but has no connectivity.
+    /// Felix's rules drop all traffic on Calico interfaces that are unknown to Felix. So if a pod starts while no agent
+    /// is running, the pod gets an address but has no connectivity.
     private func isolateLaterPods(in rules: PacketRules) {
         let listed = Set(host.routes.map(\.device))
         let last = rules.policy

@@ -4,8 +4,8 @@ package import PodNetwork
 
 /// Computes a pod's packet filter from the network policies and the cluster's pods.
 ///
-/// Worked example: the policy "to `app=db` only from `app=web`, port 5432" becomes, for each pod
-/// `app=db`, one ingress rule with the addresses of all pods `app=web`.
+/// Example: a policy lets only `app=web` pods reach port 5432 of `app=db` pods. Each `app=db` pod then gets one ingress
+/// rule with the addresses of all `app=web` pods.
 ///
 /// Upstream: projectcalico felix, which computes the same rules; kubernetes network policies are
 /// additive, and a pod that no policy selects is open.
@@ -29,7 +29,7 @@ package struct PolicyPlan {
         pod.spec.hostNetwork || pod.isTerminal ? nil : pod.status.podIP
     }
 
-    /// Nil if no policy selects `pod`.
+    /// The packet filter for `pod`; nil if no policy selects the pod.
     package func policy(of pod: Pod) -> PodPolicy? {
         let own = policies.filter {
             $0.metadata.namespace == pod.metadata.namespace && $0.podSelector.selects(pod.metadata)
@@ -49,7 +49,7 @@ package struct PolicyPlan {
 
     private var pods: [Pod] { listPods().filter { Self.address(of: $0) != nil } }
 
-    /// `destination` is the pod that receives the traffic and defines the named ports; nil if the peers receive it.
+    /// `destination` is the receiving pod, which defines the named ports. For egress it is nil, as the peers receive.
     private func rules(
         _ rule: NetworkPolicyRule, of policy: NetworkPolicy, for destination: Pod?
     ) -> [PodPolicy.Rule] {

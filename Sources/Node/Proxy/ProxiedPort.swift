@@ -2,7 +2,7 @@ import Digests
 import Encoding
 import PodNetwork
 
-/// One port of a Service with its endpoints, as every mode of kube-proxy needs it.
+/// One port of a Service with its endpoints, in the form that all modes of kube-proxy use.
 ///
 /// Upstream: kubernetes pkg/proxy/serviceport.go, topology.go.
 struct ProxiedPort: Sendable {
@@ -34,7 +34,7 @@ struct ProxiedPort: Sendable {
         (externalIPs + loadBalancerIPs).map { Endpoint($0, clusterIP.port) }
     }
 
-    /// The load balancer's addresses with the port, if `sourceRanges` restrict them.
+    /// The load balancer's addresses, each with the port; empty unless `sourceRanges` restricts access.
     var restrictedFrontends: [Endpoint] {
         sourceRanges.isEmpty ? [] : loadBalancerIPs.map { Endpoint($0, clusterIP.port) }
     }
@@ -49,8 +49,8 @@ struct ProxiedPort: Sendable {
     var internalEndpoints: [Endpoint] { isInternalLocal ? localEndpoints : endpoints }
     var externalEndpoints: [Endpoint] { isExternalLocal ? localEndpoints : endpoints }
 
-    /// Whether any traffic is balanced over all endpoints. That includes traffic from inside the
-    /// cluster to an external address, regardless of the traffic policy.
+    /// Whether any traffic is balanced over all endpoints. Traffic from inside the cluster to an external address is
+    /// always balanced this way, regardless of the traffic policy.
     var usesAllEndpoints: Bool { !endpoints.isEmpty && (!isInternalLocal || isExternal) }
     var usesLocalEndpoints: Bool {
         !localEndpoints.isEmpty && (isInternalLocal || isExternalLocal && isExternal)
@@ -63,6 +63,6 @@ struct ProxiedPort: Sendable {
 }
 
 extension [Endpoint] {
-    /// Upstream sorts endpoints by their text, so 10.244.0.10 comes before 10.244.0.7.
+    /// The endpoints sorted as text, as upstream does, so 10.244.0.10 comes before 10.244.0.7.
     var inRuleOrder: [Endpoint] { map { ($0.description, $0) }.sorted { $0.0 < $1.0 }.map(\.1) }
 }

@@ -1,7 +1,7 @@
 import Encoding
 import PodNetwork
 
-/// Programs one node for a list of Service ports, in the configured mode.
+/// Writes one node's rules for a list of Service ports, using the configured mode.
 ///
 /// Differs: each sync of kube-proxy rewrites all its rules and removes those of the other modes;
 /// upstream mostly rewrites only the chains of the Service that has changed.
@@ -20,8 +20,8 @@ struct Proxier: Sendable {
         }
     }
 
-    /// In the modes iptables and nftables, `ports` is called only when a packet or a command such
-    /// as `iptables-save` needs the rules.
+    /// In the iptables and nftables modes, `ports` is called only when a packet or a command such as `iptables-save`
+    /// needs the rules.
     func sync(numbers: Set<Int>, ports: @escaping @Sendable () -> [ProxiedPort]) {
         let pods = configuration.clusterCIDR
         let nodeIP = host.addresses[0]
@@ -40,7 +40,7 @@ struct Proxier: Sendable {
                 hasLocalhostNodePorts: configuration.hasLocalhostNodePorts)
             replaceRules(for: numbers) { rules.write(ports(), to: &$0) }
         case .nftables:
-            // These rules also reject the other ports of a cluster IP.
+            // Pass nil, because these rules also reject traffic to a cluster IP's other ports.
             replaceRules(for: nil) { [services = configuration.serviceCIDR] in
                 $0.nftables[NFTablesRules.tableName] =
                     NFTablesRules(
@@ -92,7 +92,7 @@ struct Proxier: Sendable {
 }
 
 extension RuleTable {
-    /// Keeps the rules of each base chain in their order in `old`, and inserts missing jumps at the top.
+    /// Keeps the rule order that each base chain has in `old`, and inserts missing jumps at the top.
     fileprivate mutating func keepOrderOfBaseChains(in old: RuleTable) {
         func target(_ rule: Rule) -> String? {
             if case .jump(let chain) = rule.action, chain.hasPrefix("KUBE-") { chain } else { nil }

@@ -23,7 +23,7 @@ struct ProxyPlan: Sendable {
         }
     }
 
-    /// Takes O(endpoints) time, so read it only when rules are needed.
+    /// The ports to proxy. This takes O(endpoints) time, so read it only when rules are needed.
     var ports: [ProxiedPort] {
         let byService = slicesByService
         return services.flatMap { service -> [ProxiedPort] in
@@ -83,8 +83,8 @@ private struct ServicePortView {
     let node: String
     let zone: String?
 
-    /// The hint that selects the endpoints for this node: `forNodes`, else `forZones`, else none. A kind of hint counts
-    /// only if every ready endpoint has that kind, and at least one endpoint names this node or its zone.
+    /// The hint that selects the endpoints for this node; `forNodes` takes precedence over `forZones`. Each field is
+    /// used only if all ready endpoints set it, and at least one ready endpoint names this node or its zone.
     private var preferredHint: Hint? {
         let ready = slices.flatMap(\.endpoints).filter { $0.conditions.ready ?? true }.map(\.value)
         var hints = [Hint(kind: "forNodes", name: node)]

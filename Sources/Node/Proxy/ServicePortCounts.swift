@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// The port numbers that Services use. A change of one Service is applied without scanning the others.
+/// The port numbers that Services use. Updating one Service does not require a scan of the other Services.
 struct ServicePortCounts {
     /// For each port number in use, how many Service ports and node ports have that number.
     private var counts: [Int: Int] = [:]

@@ -118,7 +118,7 @@ package struct CourseSource {
         files.append((path, bytes))
     }
 
-    /// Removes the top folder from the paths if an archive has all its files in one folder.
+    /// If all files of an archive are in one top folder, removes that folder from their paths.
     private mutating func dropCommonFolder() {
         guard let top = files.first?.path.splitOnce("/")?.0, top != "labs",
             files.allSatisfy({ $0.path.hasPrefix(top + "/") })

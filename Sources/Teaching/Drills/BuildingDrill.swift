@@ -11,8 +11,8 @@ package struct BuildingDrill: Sendable {
     /// task's file, and those that check the cluster's security settings (`protections.txt`).
     private let parts: [Part]
 
-    /// The default script that runs before the goals are checked a second time. The script only
-    /// waits, because a container that has just started may still fail.
+    /// The script that, by default, runs before the goals are checked a second time. The script
+    /// only waits, because a container that has just started may still fail.
     private static let usualTrial = ["sleep 45"]
 
     /// Creates the drill by filling in the placeholders of `template`.
@@ -36,7 +36,7 @@ package struct BuildingDrill: Sendable {
             + (task.keepsProtections ? try catalog.protections(with: variables) : [])
     }
 
-    /// The script that creates the objects with which the learner starts.
+    /// The script that creates the drill's initial objects.
     package var preparation: String {
         (parts.flatMap(\.functions) + parts.flatMap(\.preparation)).joined(separator: "\n")
     }

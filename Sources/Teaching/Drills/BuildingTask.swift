@@ -67,8 +67,8 @@ package struct BuildingTask: Sendable {
     /// Returns the commands of an alternative solution.
     ///
     /// If every line of `text` has the form `OLD => NEW`, the result is `solution` with those
-    /// replacements, or nil if `solution` lacks an `OLD`. Otherwise `text` is a script, in which
-    /// the line `solve` stands for all commands of `solution`.
+    /// replacements. It is nil if an `OLD` does not occur in `solution`. Otherwise `text` is a
+    /// script, in which the line `solve` stands for all commands of `solution`.
     private static func commands(of text: String, like solution: [String]) -> [String]? {
         let lines = text.parts(between: "\n")
         let edits = lines.compactMap { ($0 + " ").splitOnce(" => ") }

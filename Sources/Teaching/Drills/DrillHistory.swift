@@ -24,7 +24,7 @@ package struct DrillHistory: Sendable {
     let weakLabs: Set<Int>
     /// The name of the exam for which the learner prepares.
     package var curriculum: String?
-    /// If true, only drills for the exam `curriculum` are selected, even if the learner has failed drills outside it.
+    /// Whether to select only drills that `curriculum` covers, even if the learner has failed other drills.
     package var keepsToCurriculum = false
 
     package init(outcomes: [Outcome] = [], finishedLabs: Set<Int> = [], weakLabs: Set<Int> = []) {

@@ -10,7 +10,7 @@ package struct DrillSuggestion: Sendable {
         /// The learner has never tried this drill, and had trouble with a lab that teaches its
         /// subject.
         case weakLab
-        /// The drill practises a skill that the learner's exam requires but the learner has never practised.
+        /// The drill covers a skill that the learner's exam requires and that the learner has never practised.
         case newCompetency
         case new
         case solved
@@ -39,8 +39,8 @@ struct DrillPlanner {
 
     /// The number of other drills that must come before a fault or task is repeated.
     private static let repeatDistance = 6
-    /// If the learner has failed a fault or task within this many drills, a new exam prefers other
-    /// faults and tasks. The number equals the default length of an exam such as the CKA.
+    /// A new exam tries to avoid a fault or task that the learner has failed recently, that is,
+    /// within this many drills. The number equals the default length of an exam such as the CKA.
     private static let repeatDistanceInExams = 20
 
     init(_ practice: DrillHistory, in catalog: FaultCatalog) {
@@ -67,7 +67,7 @@ struct DrillPlanner {
     /// there is no exam, those that belong to finished labs. Entries with which the learner had
     /// trouble are also kept, unless `keepsToCurriculum` is true.
     ///
-    /// If the exam or the labs cover no entry, all entries are returned.
+    /// If no entry belongs to the exam or to those labs, all entries are returned.
     func prepared(among entries: [CatalogEntry]) -> [CatalogEntry] {
         func isPrepared(_ entry: CatalogEntry) -> Bool {
             competencies.isEmpty

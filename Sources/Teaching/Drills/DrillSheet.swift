@@ -36,13 +36,13 @@ package struct DrillSheet: Sendable {
     package let functions: String
     /// The conditions that the learner must make true, followed by those that must stay true.
     ///
-    /// The order matters: while a fault breaks kubectl, every condition of the second kind seems
+    /// The order matters: while a fault breaks kubectl, every condition that must stay true seems
     /// broken, so those conditions are reported last.
     package let goals: [Goal]
     /// The paragraphs above the task, as Markdown.
     package internal(set) var introduction: [String]
     package internal(set) var stepName = ""
-    /// The hidden script that creates the objects with which the learner starts.
+    /// The hidden script that creates the drill's initial objects.
     package internal(set) var setUp = ""
     package internal(set) var task = ""
     /// The hidden scripts that test the learner's solution. The goals must still hold after these

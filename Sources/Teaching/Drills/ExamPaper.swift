@@ -89,7 +89,7 @@ package struct ExamPaper: Codable, Hashable, Sendable {
             while chosen.count < total, var entry = queue.popFirst() {
                 let used = Set(chosen.flatMap(\.keys))
                 if used.contains(entry.key) { continue }
-                // If the exam already has this symptom, take another fault of the same subject.
+                // If the exam already has this symptom, choose a different fault from the same subject.
                 let symptoms = catalog.faults.filter { used.contains($0.name) }.map(\.symptomName)
                 func isRepeated(_ entry: CatalogEntry) -> Bool {
                     catalog.fault(of: entry).map { symptoms.contains($0.symptomName) } ?? false

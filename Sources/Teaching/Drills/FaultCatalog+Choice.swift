@@ -47,8 +47,8 @@ extension FaultCatalog {
         return try name(of: entry, seed: seed, level: criteria.level, &dice)
     }
 
-    /// Returns the drill that fits `criteria` and that the learner most needs to practise, with the
-    /// reason.
+    /// Returns the most urgent drill for this learner among those that fit `criteria`, together
+    /// with the reason for the choice.
     ///
     /// - Throws: If no drill fits.
     package func suggest(_ criteria: DrillCriteria, after practice: DrillHistory) throws(DrillError)

@@ -12,7 +12,7 @@ package struct OutputDifference: Sendable, Hashable, Codable {
     package var expected: String?
     /// The line in the hand-in, with wrapped rows joined; nil if only the replay has the line.
     package var found: String?
-    /// The index of the first character of `found` that differs.
+    /// The index in `found` of the first character that differs from `expected`.
     package var position: Int?
     /// Why the replay could not run the command. If this is set, there are no lines to compare.
     package var problem: String?

@@ -35,7 +35,7 @@ package struct Receipt: Hashable, Sendable {
     }
 
     /// Creates the receipt for a step that the learner finished in an earlier attempt. `instant` is
-    /// the time at which the current attempt takes over the step.
+    /// the time at which the step is carried over into the current attempt.
     package init(_ step: CarriedStep, at instant: SimulatedInstant) {
         self.init(step: step.name, points: step.points, isShown: step.isShown, instant: instant)
         carriedFrom = Origin(release: step.release, version: step.version.map { LabVersion($0) })
@@ -50,9 +50,9 @@ extension [Receipt] {
 
     /// Returns the points that these finished steps earn in `lab`.
     ///
-    /// A step from an earlier attempt may have the points of another version of the lab. The sum is
-    /// therefore capped at the lab's total. If the learner finished every step without seeing its
-    /// solution, the result is the lab's total.
+    /// A step from an earlier attempt may have been scored in another version of the lab. The sum
+    /// is therefore capped at the lab's total. If the learner finished every step without seeing
+    /// its solution, the result is the lab's total.
     package func earned(in lab: Lab) -> Int {
         let isComplete =
             !isEmpty

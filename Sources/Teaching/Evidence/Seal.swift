@@ -17,7 +17,7 @@ import Session
 package struct Seal: Hashable, Sendable {
     package var release: Int
     package var lab: String
-    /// The version of the lab; nil if this seal was not read from a file but computed by a replay.
+    /// The version of the lab; nil if a replay computed this seal instead of reading it from a file.
     package var version: LabVersion?
     /// One record for each finished step, in the order in which the steps were finished.
     package var receipts: [Receipt]
@@ -27,8 +27,8 @@ package struct Seal: Hashable, Sendable {
     package var labSeed: UInt64?
     /// The lab's total points when the seal was written; nil if the seal does not store the total.
     package var total: Int?
-    /// The hints and solutions that the learner has seen, and the results of first answers, each as
-    /// a `UsedHelp` key. `undo` does not remove them.
+    /// Records which hints and solutions the learner has seen, and whether each first answer was
+    /// right. Each entry is a `UsedHelp` key. `undo` does not remove these entries.
     package var spent: [String] = []
 
     package init(
@@ -100,8 +100,8 @@ package struct Seal: Hashable, Sendable {
     /// Returns the finished steps, with their points scaled to the current total of `lab`.
     package func receipts(in lab: Lab) -> [Receipt] { receipts.earning(points(in: lab)) }
 
-    /// Returns a copy of the seal in which each finished step that `trust` rejects is listed as
-    /// unfinished.
+    /// Returns a copy of the seal in which a finished step is listed as unfinished if `trust`
+    /// rejects the step.
     package func accepted(by trust: ReceiptTrust, in lab: Lab) -> Seal {
         var seal = self
         seal.total = total(in: lab)

@@ -10,7 +10,7 @@ package struct Share: Hashable, Sendable {
     }
 
     /// Scales the earned points to a total of `most`, and rounds. For example, 4 of 10 becomes 2 of
-    /// 5. Rounding never gives `most` to an attempt that lacks some points.
+    /// 5. An attempt without full points is never rounded up to `most`.
     package func points(of most: Int) -> Int {
         guard earned > 0 else { return 0 }
         guard earned < total else { return most }

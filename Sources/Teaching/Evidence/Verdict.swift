@@ -57,8 +57,8 @@ package struct Verdict: Sendable, Hashable, Codable {
     package var reason: String?
     /// The line of the hand-in that shows `reason`; nil if there is none.
     package var line: Int?
-    /// Digests of distinctive details, such as typing errors, with which `grade` detects copied
-    /// hand-ins.
+    /// Digests of distinctive details, such as typing errors. `grade` uses these digests to detect
+    /// copied hand-ins.
     package var marks: [CopyMark]
     /// The learner's quiz score and number of hints; nil for a hand-in that was not replayed
     /// exactly.
@@ -69,10 +69,10 @@ package struct Verdict: Sendable, Hashable, Codable {
     /// A sentence about what could not be checked because the hand-in was made with another release
     /// of Kubarium or another version of the lab.
     package var unchecked: String?
-    /// The lab's current total points, which is the upper limit of `points` and may differ from the
-    /// sum of `steps`. Nil if the whole hand-in was rejected.
+    /// The lab's current total points. This total is the upper limit of `points`, and may differ
+    /// from the sum of `steps`. Nil if the whole hand-in was rejected.
     package var limit: Int?
-    /// The hand-in's records of finished steps that were accepted.
+    /// The accepted records of the hand-in's finished steps.
     package var receipts: [Receipt] = []
     /// The kind of hand-in; nil if the file was not read.
     package var kind: Kind?
@@ -85,7 +85,7 @@ package struct Verdict: Sendable, Hashable, Codable {
     /// Whether the hand-in is a valid proof from another release of Kubarium, with only trusted
     /// steps. The teacher needs no warning about such a proof.
     package var isOfEarlierRelease = false
-    /// The output lines in a copied terminal text that match no replay, in the order of the text.
+    /// For text copied from a terminal, the output lines that match no replay, in their original order.
     package var differences: [OutputDifference] = []
     /// The terminal output of the judge's replay. Set only if the caller requested it and the replay was exact.
     package var screen: ReplayedScreen?
@@ -104,8 +104,8 @@ package struct Verdict: Sendable, Hashable, Codable {
     package var points: Int { min(mostPoints, steps.filter(\.isDone).reduce(0) { $0 + $1.points }) }
     package var mostPoints: Int { limit ?? steps.reduce(0) { $0 + $1.points } }
 
-    /// The names of the steps that count only because the hand-in records them as finished. The
-    /// replay did not finish these steps.
+    /// The names of the steps that earn points only because the hand-in records them as finished.
+    /// The replay did not finish these steps.
     package var unconfirmed: [String] { steps.filter { !$0.isConfirmed }.map(\.name) }
 
     /// Scales the points of the finished steps so that the lab is worth `total` instead of

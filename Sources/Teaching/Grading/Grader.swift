@@ -29,10 +29,10 @@ package struct Grader {
         package var hasClassWord = false
         /// Whether the class list gives each learner a different random seed.
         package var hasDistinctSeeds = false
-        /// Whether only proofs count. If true, text copied from a terminal earns 0 points.
+        /// Whether only proofs earn points. If true, text copied from a terminal earns 0 points.
         package var takesOnlyProofs = false
-        /// How many forked processes judge in parallel. Forking requires that this process has one
-        /// thread. If nil, this process judges all hand-ins itself, without time or memory limits.
+        /// The number of forked processes that judge in parallel. Forking works only if this process has a
+        /// single thread. If nil, this process judges all hand-ins itself, without time or memory limits.
         package var jobs: Int?
         /// The processor time that one hand-in may take.
         package var secondsPerFile = Judge.secondsPerFile
@@ -86,8 +86,8 @@ package struct Grader {
             return
         }
         // Start one cluster before forking, so that the forked processes need not each start a
-        // cluster. A process that needs another seed still inherits one-time set-up, such as the
-        // API's schema.
+        // cluster. A process that needs another seed starts its own cluster, but still inherits
+        // one-time set-up such as the API's schema.
         let isWorthStarting = handIns.count > jobs || handIns.contains { $0.seed == nil }
         let fresh = isWorthStarting ? try? workbench.session(for: lab) : nil
         defer { fresh?.session.shutDown() }
@@ -171,15 +171,15 @@ package struct Grader {
         return GradeReport.Row(handIn, verdict)
     }
 
-    /// Returns the argument by which `--lab` selects the lab `name`, such as `net/2` for `net.02-a-reader`.
+    /// Returns the `--lab` argument that selects the lab `name`, such as `net/2` for `net.02-a-reader`.
     private func label(ofLab name: String) -> String {
         if let drill = DrillName(name) { return drill.task?.examName ?? name }
         return (labs.first { $0.name == name } ?? (try? workbench.library?.lab(name)))?.label
             ?? name
     }
 
-    /// Returns one copy of `row` for each member if the hand-in is a group's, and otherwise `row`
-    /// alone.
+    /// If the hand-in belongs to a group, returns one copy of `row` for each member. Otherwise
+    /// returns only `row`.
     private func rowsOfMembers(_ row: GradeReport.Row) -> [GradeReport.Row] {
         guard !row.handIn.members.isEmpty else { return [row] }
         return row.handIn.members.map { member in

@@ -82,8 +82,8 @@ extension Judge {
 
     /// Returns the factor by which the judge's usual processor time is multiplied for `text`.
     ///
-    /// A session warns the learner when its replay becomes too slow. A proof of another release got no
-    /// such warning for `clock advance`, which now takes up to six times as long, so that proof gets more time.
+    /// A proof of another release gets more time, because `clock advance` now takes up to six times as long in a busy
+    /// cluster. A session warns the learner about a slow replay, but those releases could not foresee this slowdown.
     func timeFactor(for text: String) -> Int {
         let release = RecordingText.release(of: ConsoleTextFile.proof(in: text) ?? text)
         return release ?? workbench.release < workbench.release && text.hasPart("clock advance")

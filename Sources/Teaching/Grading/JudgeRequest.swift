@@ -2,7 +2,7 @@ import Evidence
 package import Labs
 
 /// A request from a class's server to `kubarium judge`. The server has several threads, so it
-/// cannot itself fork a process that judges with resource limits.
+/// cannot fork a resource-limited judging process itself.
 ///
 /// The request is the command's input, and a `JudgeReply` is its output, both as JSON.
 package enum JudgeRequest: Codable, Sendable {
@@ -10,9 +10,9 @@ package enum JudgeRequest: Codable, Sendable {
     case handIn([UInt8], lab: String, learner: String, seedWord: String?)
     /// Judges the ended exams in the state folder.
     case endedExams
-    /// Checks whether the moment with this name is a usable exercise.
+    /// Checks whether the saved session (`Moment`) with this name is usable as an exercise.
     case moment(String)
-    /// Replays a step, counted from 0, of an attempt in the state folder.
+    /// Replays one step of an attempt that is stored in the state folder. `step` is counted from 0.
     case replay(lab: String, step: Int)
 }
 
@@ -20,7 +20,7 @@ package enum JudgeRequest: Codable, Sendable {
 package enum JudgeReply: Codable, Sendable {
     /// What a hand-in is worth. `reason` says why the first points were lost, or why the file cannot be judged.
     case score(Score, reason: String?)
-    /// Why tasks were not judged, or why a `Moment` is not usable as an exercise. Empty if there is no problem.
+    /// Messages that say why tasks were not judged, or why a `Moment` cannot be an exercise. Empty if all is well.
     case problems([String])
     /// The JSON that the page shows for a replay.
     case replay(String)

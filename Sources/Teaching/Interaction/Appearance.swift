@@ -15,7 +15,7 @@ package struct Appearance: Sendable, Equatable {
     }
 
     /// Chooses the appearance. Command-line options take precedence over the environment (`NO_COLOR`, `TERM`,
-    /// `KUBARIUM_SCREEN_READER`), which takes precedence over whether output goes to a terminal.
+    /// `KUBARIUM_SCREEN_READER`), and the environment takes precedence over terminal detection.
     package init(
         colour: ColourChoice, isPlain: Bool, environment: [String: String], isTerminal: Bool
     ) {

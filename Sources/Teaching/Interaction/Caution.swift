@@ -4,10 +4,10 @@ import Labs
 import Session
 import Tutor
 
-/// Why the prompt holds back an input that is probably a mistake. If the learner repeats the input, it runs.
+/// Why the prompt holds back an input that is probably a mistake. The input runs if the learner repeats it.
 enum Caution {
-    /// `exit` would end a cluster with several control-plane nodes, which is not saved. Learners move between machines
-    /// there, and easily type one `exit` too many.
+    /// `exit` would end a cluster with several control-plane nodes, and such a cluster is not saved. Learners
+    /// often switch between its machines, and can easily type `exit` once too often.
     case endsCluster
     /// `yes` is probably meant as the answer to a lab's question. The output of the program `yes`
     /// would push the whole lab out of the terminal's scrollback.

@@ -33,13 +33,13 @@ extension InteractiveSession {
         case edited(OwnEditorResult)
         /// This copy of the process has been resumed to complete an `undo` or a `reset`.
         case resumed(Rewind, StateKeptAcrossUndo)
-        /// The keyboard is gone, so the session ends.
+        /// The keyboard's input stream has closed, so the session ends.
         case closed
         /// Real time has passed. The first tick starts the session.
         case tick
     }
 
-    /// Something for the frontend to show. A session that runs only in a web page (a seat) returns only `page`.
+    /// Something for the frontend to show. A session that runs only in a web page (a seat) uses only the case `page`.
     package enum Output: Equatable {
         /// Output of programs, and the drawing of an editor.
         case bytes([UInt8])

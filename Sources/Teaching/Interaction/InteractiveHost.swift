@@ -69,10 +69,10 @@ package final class InteractiveHost: SessionHost {
         updatePanes()
     }
 
-    /// Whether a question, an editor or the pager has the keyboard.
+    /// Whether a question, an editor or the pager is receiving the keyboard input.
     var hasModalOpen: Bool { expectation != nil }
 
-    /// Whether the cluster must pause, as it does for a question or an editor, but not for the pager.
+    /// Whether the cluster must pause. It pauses for a question or an editor, but not for the pager.
     var stopsCluster: Bool { hasModalOpen && fullScreen?.isPager != true }
 
     /// The input that the open question, editor or pager expects.
@@ -170,7 +170,7 @@ package final class InteractiveHost: SessionHost {
         // After `undo`, keep the same terminal active if it is still open.
         if isReplaced, open.contains(front) { session.control.front = front }
         control = session.control
-        // A new terminal of the same name must start with an empty screen.
+        // Clear each ended terminal's pane, so that a new terminal with the same name starts with an empty screen.
         for name in exchange(&panes, with: open) where !name.isEmpty && !open.contains(name) {
             outbox.add(.bytes(Array("\u{1B}c".utf8)), at: name)
         }

@@ -91,7 +91,7 @@ extension InteractiveSession {
 
     /// Types into an inactive terminal, and lets a short command finish at once.
     func typeAtSide(_ input: SessionInput, at terminal: SessionTerminal) {
-        // Ctrl-D in the first terminal would end the session.
+        // Ignore Ctrl-D in the first terminal's shell on the master, because it would end the session.
         if input == .endOfFile, terminal.name.isEmpty, terminal.reader == .shellOnMaster { return }
         labSession.type(input, at: terminal.name)
         host.allowingEditors {

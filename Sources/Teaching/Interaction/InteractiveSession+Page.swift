@@ -50,8 +50,8 @@ extension InteractiveSession {
         return true
     }
 
-    /// Performs a request. The page may type only if the session is a seat, or while a
-    /// demonstration has lent its cluster.
+    /// Performs a request. Typed input from the page is accepted only if the session is a seat, or
+    /// while a presenter has left a demonstration's script (`isLent`).
     func serve(_ request: PageRequest) {
         guard let page else { return }
         switch request {

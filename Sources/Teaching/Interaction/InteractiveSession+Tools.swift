@@ -52,7 +52,7 @@ extension InteractiveSession {
             ])
     }
 
-    /// Sends the browser the proofs to save, or tells the learner why there is none.
+    /// Sends the browser the proofs to save, or tells the learner why there are no proofs.
     ///
     /// If the proofs need the learner's name and `learner` does not supply it, the page is told to ask for the name.
     func download(ofExam: Bool, learner: String?) {

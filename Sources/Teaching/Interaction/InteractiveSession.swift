@@ -37,7 +37,7 @@ package final class InteractiveSession {
         package var history: HistoryFile?
         /// Whether a page shows the lesson and the scene beside a terminal. A seat always has a page.
         package var hasPage = false
-        /// Whether the session runs in `kubarium web`, which hands nothing in to a class.
+        /// Whether the session runs in `kubarium web`, where there is no class server to receive hand-ins.
         package var isAlone = false
         /// Whether a demonstration has lent its cluster to the presenter. `resume`, or Ctrl-D at a
         /// shell's prompt, then ends the session but not the shell.
@@ -62,7 +62,7 @@ package final class InteractiveSession {
     let clock: () -> ContinuousClock.Instant
     var pacer: Pacer
 
-    /// The terminal that has the keyboard.
+    /// The terminal that receives the keyboard input.
     var front: SessionTerminal
     /// The command that is running in `front`.
     var command: RunningCommand?
@@ -70,8 +70,8 @@ package final class InteractiveSession {
     var waitingInputs: [String: [WaitingInput]] = [:]
     /// The page's requests, which wait while a question, an editor or the pager is open.
     var waitingRequests: [PageRequest] = []
-    /// How many lines and keys from the page have been accepted, by the terminal's name. This number tells the page
-    /// that a prompt is new, and which keys an editor has not taken.
+    /// How many lines and keys from the page have been accepted, by the terminal's name. The page
+    /// uses the count to detect a new prompt, and to find the keys that an editor has not consumed.
     var acceptedInputs: [String: Int] = [:]
     /// Why the last input was held back; nil if it was not held back.
     var lastCaution: Caution?
@@ -83,7 +83,7 @@ package final class InteractiveSession {
     var needsUrgentPublish = false
     /// Whether a command has been entered or judged since the last prompt was published.
     var isPromptDue = true
-    /// Whether the cluster has work left that need not wait for real time.
+    /// Whether the cluster has pending work that can run without waiting for real time.
     var wantsImmediateTick = false
     /// Whether the learner has been told that the clock has paused for lack of input.
     var hasSaidRest = false
@@ -252,7 +252,7 @@ package final class InteractiveSession {
         if front.name != session.control.front { moveKeyboardToFront() }
     }
 
-    /// Moves the keyboard and any remaining pasted lines to the terminal that the cluster's session has made active.
+    /// Moves the keyboard focus and any remaining pasted lines to the terminal that `session.control.front` names.
     private func moveKeyboardToFront() {
         host.updatePanes()
         let pasted = waitingInputs.removeValue(forKey: front.name) ?? []
@@ -260,7 +260,7 @@ package final class InteractiveSession {
         waitingInputs[front.name, default: []] += pasted
     }
 
-    /// Once a second, shows news while no command runs: a finished step, an exam's end, or a lost connection.
+    /// Reports any finished step, ended exam or lost connection. This happens once a second while no command runs.
     private func announce() {
         guard front.isWaiting, followsWall || labSession.hasClientBridge,
             lastAnnouncement.duration(to: clock()) > .seconds(1)

@@ -4,7 +4,7 @@ import PageData
 /// The output that the frontend has not received yet.
 struct Outbox {
     private var items: [(output: InteractiveSession.Output, terminal: String)] = []
-    /// The first bytes of a character whose other bytes have not been printed yet, by the terminal's name.
+    /// For each terminal, by name, the first bytes of a UTF-8 character that is still incomplete.
     private var partialCharacters: [String: [UInt8]] = [:]
     /// How much text is waiting for the terminals.
     private(set) var byteCount = 0

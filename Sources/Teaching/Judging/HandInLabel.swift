@@ -2,7 +2,7 @@ import Evidence
 package import Labs
 import Session
 
-/// The lab, learner and seed that a hand-in names in its text. They are read without a replay.
+/// The lab, learner and seed that a hand-in names in its text. Reading them needs no replay.
 package struct HandInLabel: Sendable {
     /// The names of the labs in which the hand-in shows work. Empty for plain text copied from a
     /// terminal.
@@ -32,12 +32,12 @@ package struct HandInLabel: Sendable {
         sealedLabSeed = Seal(in: text)?.labSeed
     }
 
-    /// Whether the hand-in says with which seed it was made.
+    /// Whether the hand-in identifies the seed that was used.
     package var namesSeed: Bool { seed != nil || fitsSeed != nil }
 
     package func isMade(with seed: UInt64) -> Bool { self.seed == seed || fitsSeed?(seed) == true }
 
-    /// Whether the hand-in was made with the lab's default seed, either the current one or the one
+    /// Whether the hand-in was made with the lab's current default seed, or with the default seed
     /// that the proof records.
     package func hasOwnSeed(of lab: Lab) -> Bool {
         isMade(with: lab.seed) || seed != nil && seed == sealedLabSeed

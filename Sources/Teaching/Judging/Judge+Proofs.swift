@@ -24,8 +24,8 @@ extension Judge {
         }
         var verdict: Verdict
         if let seal = work.seal {
-            // The proof's checksum is correct, so nobody has edited it. The replay behaves
-            // differently for another reason, so count the steps that the replay reaches.
+            // The proof's checksum is correct, so nobody has edited the proof. The replay differs
+            // for another reason, so award points for the steps that the replay finishes.
             let reached = try reachedSteps(of: work, seal, in: nil)
             verdict = scoreReceipts(reached, open: steps(besides: reached), at: work.lastLine)
             verdict.note(
@@ -52,7 +52,7 @@ extension Judge {
         return (core, nil)
     }
 
-    /// Compares the proof `text` with the proof that its replay `core` produces. Returns the number
+    /// Compares the proof `text` with the proof produced by the replay `core`. Returns the number
     /// of the first differing line and a message, or nil if the proofs are equal.
     private func departure(of text: String, isSealed: Bool, from core: TutorCore)
         -> (line: Int, message: String)?
@@ -73,11 +73,11 @@ extension Judge {
         return (common + 1, command.map(texts.departs) ?? texts.headDeparts)
     }
 
-    /// Returns the verdict on a proof whose replay has produced the same proof.
+    /// Returns the verdict on a proof that the replay has reproduced exactly.
     ///
     /// The learner may have finished some steps before the lab or Kubarium was updated. Those steps
-    /// cannot be replayed, and count only if `workbench.trust` accepts the version that they were
-    /// done in.
+    /// cannot be replayed, and earn points only if `workbench.trust` accepts the version in which
+    /// they were done.
     private func scoreExactReplay(_ core: TutorCore, at line: Int) -> Verdict {
         var carried: Set<String> = []
         var losses: [String: Loss] = [:]
@@ -117,9 +117,9 @@ extension Judge {
     func judgeProofOfOtherVersion(
         _ work: RecordedWork, _ seal: Seal, in fresh: LabWorkbench.FreshSession?
     ) throws(ClusterError) -> Verdict {
-        // Refuse a proof with the wrong cluster or seed only if the lab's version is the same, or
-        // if the seed fits neither version. Another version of the lab may have had a different
-        // cluster or default seed.
+        // If the proof has the wrong cluster or seed, refuse it only in two cases: the lab's
+        // version is unchanged, or the seed fits neither version. Another version may have had a
+        // different cluster or default seed.
         let refusal = refusal(of: work)
         let seeds = lab.hasLearnersSeed ? [lab.seed] : [lab.seed, seal.labSeed]
         if let refusal, seal.version == lab.version || !seeds.contains(work.recording.seed) {

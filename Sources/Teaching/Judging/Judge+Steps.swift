@@ -63,7 +63,7 @@ extension Judge {
     /// Returns a verdict that gives points for the finished steps in `receipts`. The receipts may
     /// name steps of another version of the lab.
     ///
-    /// - Parameter open: The indices of the unfinished steps in today's lab.
+    /// - Parameter open: The indices of the unfinished steps in the current version of the lab.
     func scoreReceipts(
         _ receipts: [Receipt], open: [Int], losses: [String: Loss] = [:], at line: Int
     )
@@ -110,8 +110,8 @@ extension Judge {
 }
 
 extension Verdict {
-    /// Returns a sentence that says how many steps have kept their points although a replay in the
-    /// current lab does not finish them. Returns an empty list if there are no such steps.
+    /// Returns a sentence that says how many steps earn points even though a replay in the current
+    /// lab does not finish them. Returns an empty list if there are no such steps.
     package func noteOnChangedLab(_ texts: Texts) -> [String] {
         guard let release, !unconfirmed.isEmpty else { return [] }
         return [texts.labHasChanged(since: release, steps: unconfirmed.count)]

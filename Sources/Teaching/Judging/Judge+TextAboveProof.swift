@@ -5,7 +5,7 @@ import Transcript
 /// `submit FILE.txt` writes a readable copy of the session above the proof. This extension lets
 /// `verify` report edits in that copy.
 extension Judge {
-    /// Returns the lines of `screen`, the readable part of a file, that differ from the `replay` of its proof.
+    /// Compares `screen`, the readable part of a file, with the `replay` of the file's proof. Returns the differences.
     package func differences(in screen: String, from replay: ReplayedScreen) -> [OutputDifference] {
         func commands(_ screen: String) -> [Transcript.Command]? {
             let lines = CopiedText.lines(of: screen.withPlainSpaces)

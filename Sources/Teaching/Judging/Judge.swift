@@ -13,13 +13,13 @@ package import Tutor
 /// | the work | what counts |
 /// | --- | --- |
 /// | a proof of this release and this version of the lab | the receipts of its replay, if that gives the same proof |
-/// | the same, but its replay differs | the steps that `ReceiptCheck` finds; nothing if there is no seal |
+/// | such a proof, if its replay differs | the steps that `ReceiptCheck` finds; nothing if there is no seal |
 /// | a proof of another release or version | the seal's receipts that `workbench.trust` accepts, or those of the replay if they are worth more |
-/// | a console text | the receipts of typing it again, without the steps in which an output differs |
+/// | a console text | the receipts from retyping its commands, except for steps in which an output differs |
 ///
 /// The judge reports facts. Whether an unsealed proof or a console text deserves trust is the grader's decision.
 package struct Judge {
-    /// A function that converts a handed-in `text` if necessary, and returns the verdict of `judge` on it.
+    /// A function that converts a handed-in `text` if necessary, and then has `judge` compute the verdict.
     package typealias Conversion =
         @Sendable (_ text: String, _ judge: Judge, _ fresh: LabWorkbench.FreshSession?) -> Verdict
     /// A function that replays a recording, and captures the terminal's output.
@@ -41,7 +41,7 @@ package struct Judge {
 
     /// Judges a proof or a console text in this process.
     ///
-    /// - Parameter fresh: An unused session of the lab, which saves starting a cluster.
+    /// - Parameter fresh: An unused session of the lab. Passing one avoids starting a cluster.
     package func verdict(of text: String, in fresh: LabWorkbench.FreshSession? = nil) -> Verdict {
         let isProof = RecordingText.isRecording(text)
         do {

@@ -19,7 +19,7 @@ final class ReceiptCheck {
     private let checkInstants: Set<SimulatedInstant>
     /// The steps that the replay has skipped, and whose goals may still come true.
     private var late: [Scorecard] = []
-    /// The indices of the skipped steps whose goals have come true since.
+    /// The indices of the steps whose goals were met after the step was skipped.
     private var reachedLate: Set<Int> = []
     /// The index of the step that was open at the learner's last command.
     private var lastWorkedStep: Int?
@@ -43,8 +43,8 @@ final class ReceiptCheck {
         checkInstants = Set(checks.map(\.instant))
     }
 
-    /// Call this after each replayed `entry`, with the `events` that it caused. It checks the
-    /// skipped steps again, and skips each step that the learner had finished by this time.
+    /// Call this after each replayed `entry`, with the `events` that it caused. The method checks the skipped
+    /// steps again. It then skips each open step that the proof lists as finished by this time.
     func take(_ entry: InputLogEntry, _ events: [TutorEvent]) {
         awaitCommand(begunBy: entry)
         guard core.progress.lab?.name == lab.name, let ended = events.endedCommand else { return }
@@ -61,8 +61,8 @@ final class ReceiptCheck {
             awaitsCheck ? receipt.instant < entry.instant : receipt.instant <= entry.instant
         }
         let duePlaces = due.compactMap(\.1)
-        // Among the steps that the learner had finished by now, find the last one without an
-        // `after:` line, and skip all steps up to it. A step with `after:` can be finished out of
+        // Find the last step without an `after:` line that the proof lists as finished by now. Skip
+        // all steps up to and including that step. A step with `after:` can be finished out of
         // order, so its receipt does not imply that the earlier steps were done.
         let last = duePlaces.filter { lab.steps[$0].prerequisites == nil }.max() ?? -1
         while core.progress.stepIndex <= last || duePlaces.contains(core.progress.stepIndex),
@@ -73,7 +73,7 @@ final class ReceiptCheck {
     }
 
     /// Waits until the command in `entry` ends, unless the learner interrupted it. The command may
-    /// take a few seconds longer today, and the next command must not be typed too early.
+    /// take a few seconds longer in the replay, and the next command must not be typed too early.
     private func awaitCommand(begunBy entry: InputLogEntry) {
         let session = core.session
         guard entry.input.isLine, let next = session.nextInput, next.input == .commandFinished,

@@ -3,7 +3,7 @@ import Phrases
 import Session
 
 extension Texts {
-    /// Says which limit a command has exceeded, and so why the replay interrupted it.
+    /// Says that the replay interrupted a command, and which limit the command exceeded.
     func stopped(by limit: CommandLimit) -> String {
         switch limit {
         case .time: hangs

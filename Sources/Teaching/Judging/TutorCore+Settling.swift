@@ -3,7 +3,7 @@ import Session
 import Tutor
 
 extension TutorCore {
-    /// Runs the cluster until each step that needs no further command is finished or has timed out.
+    /// Runs the cluster until the steps that need no further command have finished or timed out.
     ///
     /// A learner may hand in while a rollout is still running. The prompt would finish that step without a further command.
     func settleAwaitedSteps() {

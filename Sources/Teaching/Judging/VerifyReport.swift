@@ -16,7 +16,7 @@ import Session
 ///   your file: 10.244.244.217
 ///                           ^
 /// ```
-/// The lost steps and the points follow.
+/// The report ends with the steps that earn nothing, and the points.
 package struct VerifyReport {
     private let verdict: Verdict
     private let lab: Lab

@@ -4,8 +4,8 @@ import Session
 import Simulation
 import Tutor
 
-/// Handles connections that leave the process: clients such as a real kubectl that use the
-/// simulated cluster, and a real cluster that the session uses.
+/// Handles two kinds of external connection: from clients such as a real kubectl to the simulated
+/// cluster, and from the session to a real cluster.
 extension LabSession {
     // MARK: - Clients outside
 
@@ -24,8 +24,8 @@ extension LabSession {
     /// Handles the requests that outside clients have sent.
     package func serveClients() { dispatcher?.serve(session) }
 
-    /// Whether outside clients have sent requests that have not been checked against the lab's
-    /// goals, and the terminal is idle so that the check can run now.
+    /// Whether requests from outside clients still need to be checked against the lab's goals. True
+    /// only while the terminal is idle, so that the check can run now.
     package var hasUnjudgedRequests: Bool {
         session.calls.inputCount > core.judgedClientInputs && isAtRest
     }

@@ -45,8 +45,8 @@ extension LabSession {
         events.actions.forEach(perform)
     }
 
-    /// Call this when the learner opens the web page's diagrams. If the open step has a fault to find, a hint
-    /// is counted. Returns the message for the learner, or nil if no new hint was counted.
+    /// Call this when the learner opens the web page's diagrams. If the open step asks the learner to find a
+    /// fault, this counts as a hint. Returns the message for the learner, or nil if no new hint was counted.
     package func takeInsight() -> String? {
         guard let key = progress.active.use(.draw) else { return nil }
         // Opening a diagram adds no entry to the recording. List the hint in the recording's
@@ -72,12 +72,12 @@ extension LabSession {
         package let notes: [String]
     }
 
-    /// Whether the page must ask for the name that goes into a proof. Unless `--learner` has given
-    /// the name, the page asks each time, because several learners may use one browser.
+    /// Whether the page must ask for the name that goes into a proof. The page asks each time, because
+    /// several learners may use one browser. It does not ask if `--learner` has given the name.
     package var needsLearnersName: Bool { store != nil && environment.learner == nil }
 
     /// Returns the proof of the best attempt at the open lab. If `ofExam` is true, returns a proof
-    /// for each task of the last exam that the learner has worked on.
+    /// for each task that the learner worked on in the last exam.
     ///
     /// - Parameter learner: The name that the learner has entered; nil if the page has not asked.
     /// - Throws: If there is no such proof.

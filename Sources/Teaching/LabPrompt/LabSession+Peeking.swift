@@ -29,8 +29,8 @@ extension LabSession {
         let period: ClosedRange<SimulatedInstant>
     }
 
-    /// Whether the caller should call ``judgeState()`` now. True if the cluster meets the remaining goals of a step. If
-    /// the goals cannot be checked without side effects, the value becomes true at growing intervals.
+    /// Whether the caller should call ``judgeState()`` now, because the cluster meets a step's remaining goals. If
+    /// checking the goals would have side effects, the value instead becomes true at growing intervals.
     package var isStateCheckDue: Bool {
         guard mayPeek else { return false }
         let assumed = commandStates.map { _ in ConditionOutcome.holds }
@@ -65,9 +65,9 @@ extension LabSession {
     /// Whether a step could be finished just by waiting, and the active terminal is idle.
     private var mayPeek: Bool { !progress.active.awaitedSteps.isEmpty && isAtRest }
 
-    /// The conditions that are checked by running a command, for the steps that could be finished
-    /// just by waiting. Empty for a real cluster or a cluster on disk, because a forked process
-    /// must not write to either.
+    /// The conditions that are checked by running a command. Only steps that need no further input
+    /// are included. Empty for a real cluster or a cluster on disk, because a forked process must
+    /// not write to either.
     private var commandStates: [StateCondition] {
         guard !state.storage.isKept, let step = progress.active.step,
             progress.lab?.isOnRealCluster == false

@@ -22,8 +22,8 @@ extension LabSession {
         }
     }
 
-    /// Tells the learner if a command could not find a file that exists in the real working
-    /// directory, outside the simulation. The note appears once for each file.
+    /// Tells the learner if a command could not find a file, but the file exists in the real
+    /// working directory outside the simulation. The note appears once for each file.
     func adviseOnRealFile(after ended: EndedCommand) {
         guard workspace == nil, host.isTerminal, environment.isOnOwnComputer,
             let command = ended.command, command.prompt.isHost

@@ -211,8 +211,8 @@ package final class LabSession {
 
     // MARK: - Input
 
-    /// Passes the learner's input to a terminal. If the input is a line, its passwords are replaced,
-    /// and changed workspace files are first copied to the master's home directory.
+    /// Passes the learner's input to a terminal. Before passing on a line, this method replaces the
+    /// line's passwords, and copies changed workspace files to the master's home directory.
     package func type(_ input: SessionInput, at terminal: String) {
         shutDownDropped()
         if isExamOverdue { return closeExam() }

@@ -15,8 +15,8 @@ package final class SessionState {
     let playing: Confined<Bool>
     var mirror: Mirror?
     var attempt: AttemptState
-    /// The limit on a proof's size that the session exceeded at the last save. Nil if the session
-    /// was within all limits.
+    /// The size limit for proofs that the session exceeded at the last save. Nil if the session was
+    /// within all limits.
     var excess: Excess?
     /// The files of the master's home directory as they were last saved, and the number of the
     /// attempt under which they were saved.
@@ -38,8 +38,8 @@ package final class SessionState {
         }
     }
 
-    /// A value for detecting whether the learner has done anything new. Read-only commands leave
-    /// the value unchanged, unless they improve the score.
+    /// A value for detecting whether the learner has done anything new. A read-only command changes
+    /// the value only if it improves the score.
     package struct Work: Codable, Equatable {
         let changingCommands: Int
         let score: Score

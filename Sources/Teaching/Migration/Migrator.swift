@@ -2,7 +2,7 @@ package import Labs
 package import Session
 package import UserFiles
 
-/// Converts data that an earlier release has stored to the current format when a command reads that data.
+/// Converts data from earlier releases to the current format. The conversion happens when a command reads the data.
 package struct Migrator: StoredFormats {
     package init() {}
 

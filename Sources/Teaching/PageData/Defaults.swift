@@ -13,6 +13,6 @@ package enum Defaults {
     static let pageFiles = 300
     /// The maximum number of bytes in a file in the page's editor, and in a response in the page's web tab.
     package static let pageTextBytes = 30_000
-    /// How many bytes the page receives from a burst of output.
+    /// If a burst of output is too long to send in full, the page receives only this many bytes from its end.
     static let pagePrintedBytes = 16 << 10
 }

@@ -24,8 +24,8 @@ package final class PageFeed {
     package let isSeat: Bool
     /// Whether the session runs in `kubarium web`.
     private let isAlone: Bool
-    /// The scene of the lab's current step while a presenter types outside the script. During that
-    /// time, no lab is open.
+    /// The scene of the demonstration's current step, for use while a presenter types commands
+    /// outside the script. No lab is open during that time.
     package var sceneOfDetour: SceneName?
     /// A cache of the titles of an exam's tasks, by task name.
     private var reports: [String: String] = [:]
@@ -35,7 +35,7 @@ package final class PageFeed {
     private var printed: [LabSession.Printed] = []
     private weak var session: LearnerSession?
     private var lab: String?
-    /// The scene that the page has chosen in place of the lab's.
+    /// The scene that the page has chosen in place of the lab's scene.
     private var chosen: SceneName?
     private var last: (wall: ContinuousClock.Instant, historyID: Int)
     /// When the scene was last built, and the id of the latest write or command at that time.
@@ -43,7 +43,7 @@ package final class PageFeed {
     private var sceneDue: ContinuousClock.Instant?
     /// Whether the lesson has changed since it was sent.
     private var hasNews = false
-    /// `count` is how many commands have failed in `step`. `commands` is how many commands have been examined in total.
+    /// `count` is the number of failed commands in `step`. `commands` is the total number of commands examined.
     private var failures = (step: 0, count: 0, commands: 0)
 
     /// Creates a feed that passes each message to `post`. `clock` returns the real time.
@@ -134,7 +134,7 @@ package final class PageFeed {
         }
     }
 
-    /// Sends a one-time message, which a browser that connects later does not receive.
+    /// Sends a one-time message, which is not repeated for a browser that connects later.
     package func reply(_ type: ToPage, _ value: Value) {
         post(type.message(value, ["isReply": true]))
     }
@@ -155,8 +155,8 @@ package final class PageFeed {
     /// Sends what has changed. The lesson is sent at once if `isUrgent` is true, and otherwise at
     /// most four times a second.
     ///
-    /// `speed` is nil if the page cannot control the clock. The scene takes longer to build, so a
-    /// later call sends it, unless `isUrgent` is true and `isBeforePrompt` is false.
+    /// `speed` is nil if the page cannot control the clock. The scene is slow to build, so it is normally
+    /// left to a later call. It is sent at once if `isUrgent` is true and `isBeforePrompt` is false.
     package func publish(
         _ labSession: LabSession, speed: Double?, isUrgent: Bool = false,
         isBeforePrompt: Bool = false
@@ -214,8 +214,8 @@ package final class PageFeed {
         }
     }
 
-    /// Returns whether the session has been replaced since the last call. If so, the page is told to forget the
-    /// reverted part.
+    /// Returns whether the session has been replaced since the last call. If so, the page is told
+    /// to forget the part of the session that was reverted.
     @discardableResult
     private func follow(_ labSession: LabSession) -> Bool {
         let current = labSession.session
@@ -234,7 +234,7 @@ package final class PageFeed {
     }
 
     /// Whether the scene may be out of date. The cluster's diagram changes only after a write or a command, or when a
-    /// component ends by itself, which may be shown with a delay. A zoomed scene may change at any time.
+    /// component exits by itself; such an exit may be shown late. A zoomed scene may change at any time.
     private func mayHaveChanged(_ session: LearnerSession) -> Bool {
         ![.cluster, .overview].contains(SceneName.Kind(rawValue: sent[.scene]?.text("zoom") ?? ""))
             || session.control.traffic.generators.contains(where: \.isRunning)

@@ -44,9 +44,9 @@ package enum PageRequest {
     /// Asks the API server to validate a file.
     case check(String)
     case visit(site: String, path: String)
-    /// A presenter leaves the script after this number of items. Nil returns to the script.
+    /// The presenter leaves the demonstration's script after this many items. If nil, the presenter returns to it.
     case detour(Int?)
-    /// An order for an exam. Only a class's server sends this request, so `types` does not include it.
+    /// The settings of a class's exam. Only a class's server sends this request, so `types` does not include it.
     case exam(ExamRunner.Order)
 
     /// The types of messages that a server passes on to a session.

@@ -2,7 +2,7 @@ import API
 package import Diagnosis
 import Scenes
 
-/// A Service's port or an Ingress's route, which the page's web tab can visit.
+/// A Service port or an Ingress route that the page's web tab can visit.
 package struct Site {
     package let label: String
     private let address: String

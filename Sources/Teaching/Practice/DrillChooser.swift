@@ -90,9 +90,9 @@ package struct DrillChooser {
 
     /// Returns the first lines of `progress`, which recommend what to do next and say why.
     ///
-    /// If the lab `open` is unfinished, the advice is to continue that lab. Otherwise the advice is
-    /// a drill if the learner has failed a drill or is preparing for an exam, and a lab in all
-    /// other cases.
+    /// If the lab `open` is unfinished, the advice is to continue that lab. Otherwise a drill is
+    /// recommended if the learner has failed a drill or is preparing for an exam. In all other
+    /// cases, a lab is recommended.
     package func advice(among labs: [Lab], open: Lab? = nil) -> [String] {
         let practice = practice
         let catalog = try? library.faultCatalog()
@@ -128,8 +128,8 @@ package struct DrillChooser {
     }
 
     /// Returns a lab that the learner has begun but not finished. If there is none, returns the
-    /// next lab on the learner's learning path, or else the first unfinished lab that is not a
-    /// prerequisite of a finished lab.
+    /// next lab on the learner's learning path, or else the first unfinished lab, preferably one
+    /// that no finished lab requires.
     private func nextLab(among labs: [Lab]) -> Lab? {
         let open = labs.filter { !book.isDone($0) }
         let paths = LearningPaths(library, book: book)

@@ -14,7 +14,7 @@ import UserFiles
 ///
 /// ```
 /// each attempt that no other continues ──▶ replay ──▶ Judge.checkAndScore ──▶ one more proof, unless one is better
-///                                                                     the best proof's points ──▶ the progress
+///                                                                             the best proof's points ──▶ the progress
 /// ```
 /// A task has several attempts to judge if the learner opened it in several terminals.
 ///
@@ -144,8 +144,8 @@ package struct ExamCloser {
         return problems
     }
 
-    /// Judges one attempt, unless `judgeAhead(_:)` has done so. Saves a new proof if the result beats all saved
-    /// proofs of the task, or if none of them has points. Returns the progress that the attempt has made.
+    /// Judges one attempt, unless `judgeAhead(_:)` has done so. Saves a new proof if the result beats the
+    /// task's saved proofs, or if no saved proof has points. Returns the progress that the attempt has made.
     private func check(attempt number: Int, among attempts: Attempts, at lab: Lab) throws
         -> ProgressBook
     {
@@ -155,7 +155,7 @@ package struct ExamCloser {
         let points = judgement.points
         let book = judgement.book
         let proof = judgement.proof
-        // Save even a proof without points. It shows the teacher that the learner tried the task, and why that failed.
+        // Save even a proof without points, to show the teacher that the learner tried the task and why the try failed.
         let best = Self.points(of: attempts)
         guard points > best || best == 0,
             !attempts.proofs.contains(where: { attempts.text(of: $0) == proof })

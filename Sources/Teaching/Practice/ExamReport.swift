@@ -41,7 +41,7 @@ package struct ExamReport {
     /// The minimum points needed to pass. Nil if the exam has no passing score.
     package var pointsToPass: Int? { curriculum?.passMark.map { ($0 * most + 99) / 100 } }
 
-    /// Returns the first task after `number` that has not earned all its points.
+    /// Returns the first task after `number` in which the learner did not earn full points.
     package func taskToReview(after number: Int) -> Task? {
         tasks.first { $0.number > number && !$0.isSolved }
     }

@@ -132,8 +132,8 @@ package struct ExamRunner {
     /// Whether `lab` is a task of the running exam.
     package func admits(_ lab: Lab) -> Bool { running?.tasks.contains(lab.name) == true }
 
-    /// The message that refuses a lab or a drill because an exam is in progress. Nil if no exam is
-    /// running or waiting for its report.
+    /// The message with which Kubarium refuses to open a lab or a drill during an exam. Nil if no
+    /// exam is running or waiting for its report.
     package var busy: String? {
         if awaitsReport { return texts.reportComesLater }
         return running.map { $0.isOfClass ? texts.classExamIsRunning : texts.examIsRunning }

@@ -20,8 +20,8 @@ package struct ShownResults {
 
     package mutating func hideReport() { report = nil }
 
-    /// Whether the learner can start reviewing tasks. This requires that a report with an unsolved
-    /// task was shown while the cluster `generation` was open.
+    /// Whether the learner can start reviewing tasks. True if the last report has an unsolved task,
+    /// and was shown while the cluster `generation` was open.
     package func offersReview(in generation: Int) -> Bool {
         shownReport(in: generation)?.taskToReview(after: 0) != nil
     }

@@ -8,7 +8,7 @@ extension Texts {
     /// The width of a bar in the report's chart, in characters.
     private static let barWidth = 20
 
-    /// Formats `rows` as columns, and shortens each line so that it fits `width` behind the prefix
+    /// Formats `rows` as columns, and shortens each line so that it fits `width` after the prefix
     /// `## `. An empty column takes no room.
     package func table(_ rows: [[String]], width: Int) -> [String] {
         let widths = TextWidth.widths(of: rows)

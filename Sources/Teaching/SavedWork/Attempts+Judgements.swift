@@ -30,9 +30,9 @@ extension Attempts {
         let judgement: Judgement
     }
 
-    /// Returns a saved judgement of the same work as `attempt`, made by this release for this version of `lab`.
+    /// Returns a saved judgement that matches the work in `attempt`, this release, and this version of `lab`.
     ///
-    /// That may be the judgement of another attempt, because reopening a task starts a new attempt.
+    /// The judgement may belong to another attempt, because reopening a task starts a new attempt.
     package func judgement(of attempt: Kept, at lab: Lab) -> Judgement? {
         let basis = Self.basis(of: attempt, at: lab)
         for number in numbers.reversed() {

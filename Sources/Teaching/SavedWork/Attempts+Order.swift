@@ -28,8 +28,8 @@ extension Attempts {
     /// The attempt that `--continue` opens: the latest attempt in which the learner changed
     /// something, provided that attempt is unfinished.
     ///
-    /// If that attempt is finished, the result is a later unfinished attempt without changes, or
-    /// nil.
+    /// If that attempt is finished, the result is a later unfinished attempt in which nothing was
+    /// changed. It is nil if there is none.
     package var unfinished: Int? { unfinished { _ in true } }
 
     /// Like `unfinished`, but considers an attempt only if `fits` returns true for the attempt's
@@ -44,8 +44,8 @@ extension Attempts {
         return readOnly
     }
 
-    /// The attempts that no more recent attempt continues, most recent first. If two attempts have
-    /// the same input, only the more recent attempt is listed.
+    /// The attempts that have not been continued by a more recent attempt, most recent first. If
+    /// two attempts have the same input, only the more recent attempt is listed.
     ///
     /// An unreadable attempt is listed too, so that the caller reports the error.
     package var uncontinued: [Int] {
@@ -68,9 +68,9 @@ extension Attempts {
         return earlier + [number]
     }
 
-    /// Returns the latest attempt with the seed of `handIn`, if that attempt is separate work:
-    /// neither the handed-in attempt nor a continuation of it. Attempts that changed nothing are
-    /// ignored.
+    /// Returns the latest attempt with the seed of `handIn`, if that attempt is separate work. The
+    /// handed-in attempt and its continuations are not separate work. Attempts that changed nothing
+    /// are ignored.
     ///
     /// The caller can then warn the learner, because on a shared computer `handIn` may be another
     /// learner's work.

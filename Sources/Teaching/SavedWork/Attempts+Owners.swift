@@ -25,8 +25,8 @@ extension Attempts {
         return owners
     }
 
-    /// Records `learner` as the owner of `attempt` and of the earlier attempts that `attempt`
-    /// continues. A recorded owner is kept, but a given name replaces the assumed owner of `attempt`.
+    /// Records `learner` as the owner of `attempt` and of the earlier attempts that `attempt` continues. Existing
+    /// owners are kept, with one exception: if the learner gave the name, it replaces an assumed owner of `attempt`.
     package func claim(_ attempt: Int, for learner: String, isAssumed: Bool) {
         let corrects = !isAssumed && assumedOwner(of: attempt) != nil
         for number in lineage(of: attempt)

@@ -33,8 +33,8 @@ package struct Attempts: Sendable {
         package var commands = 0
         package var steps = 0
         package var isFinished = false
-        /// True if the learner neither changed the cluster nor reached a goal in the attempt, or if
-        /// the attempt was imported. `--continue` prefers an earlier attempt with changes.
+        /// True if the attempt was imported, or if it made no change to the cluster and reached no
+        /// goal. `--continue` prefers an earlier attempt with changes.
         package var isLook = false
         /// Whether the seed comes from `--learner` and `--class`.
         package var hasLearnersSeed = false
@@ -56,14 +56,14 @@ package struct Attempts: Sendable {
         package var recording: SessionRecording
         /// The release that has saved the attempt.
         package var release: Int
-        /// The stored text of the attempt, if its release wrote no `Seal` that lists the finished steps.
-        /// The judge then derives the finished steps from this text.
+        /// The attempt's stored text. Set only if it was saved by a release that wrote no `Seal`
+        /// (the list of finished steps). The judge then derives the finished steps from this text.
         package var unsealedText: String?
         package var mirror: Mirror.Memory?
         package var hasLearnersSeed = false
         package var seal: Seal?
-        /// The steps and points that the prompt gave this attempt. They are read from the file name
-        /// of the attempt's last proof.
+        /// The number of finished steps and the points that the learner saw at the prompt. Both are
+        /// read from the file name of the attempt's last proof.
         package var claim: (steps: Int, points: Int)?
         /// The files that the learner wrote in the master's home directory during the attempt. Nil
         /// if the files were not saved.

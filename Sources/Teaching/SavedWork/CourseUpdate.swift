@@ -3,11 +3,11 @@ package import Tutor
 
 /// The effects of replacing a learner's installed course by a new version.
 package struct CourseUpdate {
-    /// The errors in the new version of the course. The list is empty unless the new version has
-    /// broken a lab or has more problems than the old version.
+    /// The errors in the new version of the course. They are listed only if the new version has
+    /// broken a lab, or has more problems than the old version.
     package let faults: [String]
-    /// The labs and steps that the new version removes and for which the learner would lose points.
-    /// A step is written as `LAB, step NAME`.
+    /// The labs and steps whose removal in the new version would cost the learner points. A step is
+    /// written as `LAB, step NAME`.
     package let vanishing: [String]
 
     package init(from old: Course, to new: Course, in library: LabLibrary, book: ProgressBook) {

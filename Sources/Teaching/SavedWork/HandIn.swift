@@ -157,9 +157,9 @@ extension Attempts {
         let steps: Int?
         /// The maximum points that a judge can give the text.
         let mostPoints: Int
-        /// The sort key. Candidates with more points are graded first. Ties go to more steps, then
-        /// to a session over a proof, and then to the newer candidate. In an exam the proof wins,
-        /// because it ends with the `check` that gives the reasons.
+        /// The sort key. Candidates with more points are graded first. In a tie, more steps win,
+        /// then a session wins over a proof, and then the newer candidate wins. In an exam, a proof
+        /// beats a session, because the proof ends with the `check` that explains the result.
         let rank: (Int, Int, Int, Int)
         let text: () -> String?
     }

@@ -25,7 +25,7 @@ package struct PasswordSubstitutes: Codable, Sendable {
         return (numbers[checksum] ?? Self.saved(in: store)[checksum]).map { Self.prefix + "\($0)" }
     }
 
-    /// Returns the substitute for `password`, which gets the next free number if it has no substitute yet.
+    /// Returns the substitute for `password`. If there is none yet, assigns the substitute with the next free number.
     ///
     /// `store` remembers the substitute, so that a continued attempt recognizes the password.
     package mutating func assign(to password: String, store: ProgressStore?) -> String {
@@ -35,7 +35,7 @@ package struct PasswordSubstitutes: Codable, Sendable {
         let number = numbers[checksum] ?? saved[checksum] ?? highest + 1
         numbers[checksum] = number
         if saved.updateValue(number, forKey: checksum) != number {
-            // Ignore a failure. If the state folder cannot be written, saving the command reports that.
+            // Ignore a write error here, because saving the command reports any problem with the state folder.
             try? store?.folder.write(Array(JSONEncoder().encode(saved)), to: Self.file)
         }
         return Self.prefix + "\(number)"

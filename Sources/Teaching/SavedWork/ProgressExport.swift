@@ -76,8 +76,8 @@ package struct ProgressExport {
                 continue
             }
             // Export the preferred seed last. An import keeps the order, so that seed's proof
-            // becomes the newest, and `submit` picks the newest among seeds of the same kind (see
-            // `Attempts.seeds(of:)`).
+            // becomes the newest. Among seeds of the same kind, `submit` picks the one with the
+            // newest proof (see `Attempts.seeds(of:)`).
             for seed in attempts.seeds(of: lab).reversed() {
                 guard let best = attempts.best(of: lab, seed: seed, judge: judge)?.handIn else {
                     continue

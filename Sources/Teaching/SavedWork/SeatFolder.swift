@@ -20,8 +20,8 @@ package struct SeatFolder {
 
     private var exams: [PracticeRecord.Sitting] { (try? store.practice())?.exams ?? [] }
 
-    /// The names of the labs and class exam tasks that may have a proof. Drills and exams that the
-    /// learner started for practice are left out.
+    /// The names of the labs and class exam tasks that may have a proof. Drills and the learner's
+    /// own practice exams are left out.
     package var assignedLabs: [String] {
         let tasks = Set(exams.filter(\.isOfClass).flatMap(\.tasks))
         return store.attemptedLabs.filter { DrillName($0) == nil || tasks.contains($0) }

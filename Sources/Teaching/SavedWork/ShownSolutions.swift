@@ -1,7 +1,7 @@
 import Encoding
 package import UserFiles
 
-/// Lists the teacher's own labs whose solutions are visible to the class. The class's server writes
+/// The list of teacher-written labs whose solutions the class may see. The class's server writes
 /// the list into the class's folder, and the learners' sessions read the list there.
 package struct ShownSolutions {
     private static let file = "shown-solutions.txt"

@@ -14,10 +14,10 @@ enum Defaults {
     static let preStopSeconds = 5
     /// Kubernetes' default for a pod's `terminationGracePeriodSeconds`.
     static let gracePeriodSeconds = 30
-    /// A rollout or drain counts as stuck if no pod changes for this long. This is the default of a
-    /// Deployment's `progressDeadlineSeconds`.
+    /// A rollout or drain is considered stuck if no pod changes for this long. This is the default
+    /// of a Deployment's `progressDeadlineSeconds`.
     static let patience: Duration = .minutes(10)
-    /// A Service counts as recovered once it has had no outage for this long.
+    /// A Service is considered recovered once it has had no outage for this long.
     static let calm: Duration = .seconds(5)
     /// How long a rollout of a broken image is observed.
     static let badReleaseTime: Duration = .minutes(1)

@@ -7,7 +7,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// The images and containers that `docker` has on one machine.
+/// The images and containers that `docker` manages on one machine.
 ///
 /// Differs: `docker` has one network and no layers, build cache or Compose.
 package final class DockerEngine: Sendable {
@@ -16,12 +16,12 @@ package final class DockerEngine: Sendable {
     let kubernetes: NodeRuntime
     let host: SimulatedMachine
 
-    /// An engine on `host`, with the registry and the programs of the kubelet's runtime.
+    /// Creates an engine on `host` that uses the same registry and programs as the kubelet's runtime.
     package init(on host: SimulatedMachine, beside kubernetes: NodeRuntime) {
         self.host = host
         self.kubernetes = kubernetes
         var configuration = kubernetes.configuration
-        // Addresses are unique in the whole simulated network.
+        // Each host gets its own subnet, because addresses must be unique in the whole simulated network.
         let subnet = "172.17.\(host.network.addresses[0].bytes[3]).0/24"
         configuration.plugin = CNINetwork(
             host,
@@ -59,7 +59,7 @@ package final class DockerEngine: Sendable {
         runtime.podSandboxes(ofPod: container.podUID).first
     }
 
-    /// The ports of the host that `run -P` may choose: Linux's ephemeral ports that no container has.
+    /// The host ports that `run -P` may choose: Linux's ephemeral ports that no container uses.
     var freePorts: some Sequence<Int> {
         let taken = runtime.containers(ofPod: nil).compactMap(sandbox).flatMap {
             $0.config.portMappings.map(\.frontend.port)
@@ -148,13 +148,13 @@ package final class DockerEngine: Sendable {
 }
 
 extension NodeRuntime {
-    /// The image of this name, which is pulled if the runtime lacks it.
+    /// Returns the image with this name, and pulls it first if the runtime does not have it.
     func obtain(_ name: String) async throws -> Image {
         if named(name) == nil { _ = try await pullImage(name) }
         return try local(name)
     }
 
-    /// The image with this name. Podman calls the images that it builds `localhost/NAME`.
+    /// The image with this name, ignoring the `localhost/` prefix that Podman gives to the images it builds.
     ///
     /// Differs: `podman` shares Docker's images, and lists one that it has built without `localhost/`.
     private func named(_ name: String) -> Image? {

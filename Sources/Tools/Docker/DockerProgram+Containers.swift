@@ -136,7 +136,7 @@ extension DockerProgram {
             usesHostNetwork: options["network"] == "host")
         let isDetached = options.has("detach")
         let removes = options.has("rm")
-        // Runs even if this process is killed.
+        // The cleanup task runs even if this process is killed.
         @discardableResult func cleanUp() -> Task<Void, Never> {
             call.simulation.spawn("docker") { [engine] in
                 if isDetached { _ = try? await engine.wait(for: container) }
@@ -192,7 +192,7 @@ extension DockerProgram {
         return config
     }
 
-    /// Connects the container to this process's streams, from `start` until it ends.
+    /// Connects the container to this process's streams, calls `start`, and waits until the container ends.
     private func attach(
         _ container: CRI.ContainerStatus, _ call: Call, start: () async throws -> Void
     ) async throws -> Int32 {

@@ -127,7 +127,7 @@ package struct DockerProgram: Applet {
             try RegistryLogins(call.process).set(isLoggedIn: false, at: options.operands.first)
             try await call.print("Removing login credentials")
         default:
-            // Ask anyway: otherwise a password typed from habit would run as a command.
+            // Prompt although no password is checked. Otherwise a password typed from habit would run as a command.
             if options.has("username"), !options.has("password"), !options.has("password-stdin") {
                 _ = try await call.process.streams.terminal?.readPassword(prompt: "Password: ")
             }

@@ -43,7 +43,7 @@ struct Instruction {
     /// The words of the JSON form; nil if the text is not in that form.
     var list: [String]? { (try? JSONParser.parse(text))?.array?.compactMap(\.string) }
 
-    /// The command of RUN, CMD or ENTRYPOINT: a JSON list, or a line for `shell`.
+    /// The command of RUN, CMD or ENTRYPOINT. Text that is not a JSON list is passed to `shell` as a command line.
     func command(shell: [String]) -> [String] { list ?? shell + [text] }
 
     /// The words, without quotes and with `$NAME` and `${NAME:-default}` replaced.

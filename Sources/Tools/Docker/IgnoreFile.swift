@@ -27,12 +27,12 @@ struct IgnoreFile {
         }
     }
 
-    /// Whether `path`, relative to the context, is left out. The context itself never is.
+    /// Whether `path`, relative to the context, is excluded. The context itself is never excluded.
     func excludes(_ path: String) -> Bool {
         !path.isEmpty && rules.last { $0.pattern.matches(path) }?.isException == false
     }
 
-    /// The regular expression for a pattern. Brackets and backslashes mean the same in both.
+    /// Converts a glob to a regular expression. Brackets and backslashes mean the same in both notations.
     private static func expression(_ glob: String) -> String {
         let meanings = [("**/", "(.*/)?"), ("**", ".*"), ("*", "[^/]*"), ("?", "[^/]")]
         var rest = glob[...]

@@ -5,7 +5,7 @@ import Machine
 import Simulation
 import Userland
 
-/// The default tar format of `podman save`. Also reads every format that `load` accepts.
+/// Writes the default tar format of `podman save`, and reads every format that `load` accepts.
 ///
 /// Differs: a saved image has one layer, and only Kubarium can load it.
 /// Without `--format oci-archive`, `podman save` writes a `manifest.json` and a `rootfs` directory.
@@ -48,7 +48,7 @@ enum ImageArchive {
         return TarArchive(members: try [head] + files(of: image, in: folder)).bytes
     }
 
-    /// The image's files, each with `prefix` in place of the first slash of its path.
+    /// The image's files as archive members. `prefix` replaces the leading slash of each path.
     static func files(of image: Image, in prefix: String) throws -> [TarArchive.Member] {
         var members: [TarArchive.Member] = []
         for path in image.files.descendants(of: "/").map({ "/" + $0 }) {

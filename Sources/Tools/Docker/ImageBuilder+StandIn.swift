@@ -4,14 +4,14 @@ import Machine
 import Simulation
 import Userland
 
-/// Building an application whose program Kubarium cannot run.
+/// Builds an image for an application whose program Kubarium cannot run.
 extension ImageBuilder {
     /// How long an image's command is run to see whether it works.
     private static let testRunTime: Duration = .seconds(1)
 
     /// Runs `instruction`, or skips it if it fails because of something that Kubarium lacks.
     ///
-    /// After a skipped step, a later step that fails is skipped too if it may depend on that step.
+    /// Once a step has been skipped, a later failing step is also skipped if it may depend on the skipped one.
     mutating func performOrSkip(_ instruction: Instruction) async throws {
         let mark = call.simulation.gaps.mark
         do { try await perform(instruction) } catch let failure as AppletFailure {
@@ -24,7 +24,7 @@ extension ImageBuilder {
         }
     }
 
-    /// Adds the user of `image` if it is missing, because a skipped step should have created it.
+    /// Creates the image's user if that user is missing, assuming that a skipped step would have created it.
     func addMissingUser(to image: Image) throws {
         guard hasSkipped, UserDatabase(image.files).user(image.config.user) == nil else { return }
         let (name, group) = image.config.user.halves(at: ":") ?? (image.config.user, "")
@@ -32,7 +32,7 @@ extension ImageBuilder {
         if !group.isEmpty { try image.files.append("/etc/group", "\(group):x:1000:\n".bytes) }
     }
 
-    /// Makes `image` a stand-in, with a message, if its command needs a missing language or a skipped step.
+    /// If the image's command needs a missing language or a skipped step, marks `image` as a stand-in and warns.
     func declareStandIn(_ image: inout Image) async throws {
         guard hasSkipped || image.hasLanguage, !image.isStandIn else { return }
         var copy = image

@@ -11,14 +11,14 @@ struct ImageBuilder {
     private let runtime: NodeRuntime
     /// The directory that COPY reads.
     private let context: String
-    /// The values of `--build-arg`, and of the ARGs so far.
+    /// The values of `--build-arg`. `arguments` holds the values of the ARG instructions so far.
     private let given: Environment
     private var arguments = Environment()
     /// Whether the steps and the output of RUN are hidden.
     let isQuiet: Bool
     /// Whether a step was left out because it needs something that Kubarium lacks.
     var hasSkipped = false
-    /// Names are in lower case. `shell` runs the commands that are not JSON lists.
+    /// The stages, with lowercase names. A stage's `shell` runs the commands that are not JSON lists.
     private var stages: [(name: String?, image: Image, shell: [String])] = []
 
     init(_ call: Call, _ runtime: NodeRuntime, context: String, given: Environment, isQuiet: Bool) {
@@ -143,7 +143,7 @@ struct ImageBuilder {
         stages.indices.first { stages[$0].name == name.lowercased() || String($0) == name }
     }
 
-    /// An earlier stage, or an image.
+    /// Returns the image of the earlier stage called `name`, or else the image with that name.
     private func source(_ name: String) async throws -> Image {
         if let index = stage(name) { return stages[index].image }
         if name == "scratch", let reference = ImageReference(name) {

@@ -6,9 +6,9 @@ import Machine
 import Userland
 
 extension Image {
-    /// Records an instruction in the image's history. `before` has the files from before it ran.
+    /// Records an instruction in the image's history. `before` holds the files as they were before the instruction.
     ///
-    /// The digest then depends on what the instruction has written, even if a later one removes that again.
+    /// The digest then depends on what the instruction has written, even if a later instruction removes those files.
     mutating func addStep(_ instruction: String, since before: FileSystem) throws {
         var layer = Array((digest + instruction).utf8)
         var size = 0
@@ -25,7 +25,7 @@ extension Image {
 }
 
 extension DockerProgram {
-    /// Docker cuts a longer instruction, unless `--no-trunc` is given. Unit: characters.
+    /// Docker truncates an instruction to this many characters, unless `--no-trunc` is given.
     private static let instructionWidth = 45
 
     /// `docker history`: the newest step first.

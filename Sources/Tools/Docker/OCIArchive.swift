@@ -41,7 +41,7 @@ enum OCIArchive {
         return TarArchive(members: members).bytes
     }
 
-    /// The files in which Docker's own format names an image's blobs.
+    /// The metadata files that Docker's own format uses to list an image's blobs.
     private static func dockerFiles(_ name: ImageReference, _ configuration: Value, _ layer: Value)
         -> [TarArchive.Member]
     {

@@ -3,7 +3,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// The servers of one backend of a running HAProxy: which are up, and which is next.
+/// The servers of one HAProxy backend. Tracks which servers are up and which one gets the next connection.
 final class Backend: Sendable {
     private typealias Server = HAProxyConfiguration.Server
 
@@ -17,7 +17,7 @@ final class Backend: Sendable {
         state = Confined(process.simulation, ([], 0))
     }
 
-    /// The servers that get connections: those that are up, and a backup only if no other is.
+    /// The servers that get connections: those that are up. A backup is used only if no other server is up.
     private var usable: [Server] {
         let up = proxy.servers.indices.filter { !state.value.down.contains($0) }.map {
             proxy.servers[$0]
@@ -35,8 +35,8 @@ final class Backend: Sendable {
             .endpoint
     }
 
-    /// The route to a server: `kept` while it is up, or else the next one by round robin. Nil if no
-    /// server accepts, so that the client's connection is closed.
+    /// The route to `kept` if that server is up, or else to the next server in round-robin order. Nil if no server
+    /// accepts the connection; the client's connection is then closed.
     ///
     /// Differs: a component's connection through HAProxy moves to another server as soon as its own is marked as down.
     func route(keeping kept: PodNetwork.Endpoint? = nil) async -> SimulatedNetwork.Route? {
@@ -68,7 +68,7 @@ final class Backend: Sendable {
 
     // MARK: - Health checks
 
-    /// Checks the server at `index` until cancelled. At startup, one failure marks it as down.
+    /// Health-checks the server at `index` until cancelled. At startup, one failed check marks the server as down.
     func watch(_ index: Int) async {
         let server = proxy.servers[index]
         var streak = server.fall

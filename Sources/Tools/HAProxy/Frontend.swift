@@ -2,7 +2,7 @@ package import API
 package import PodNetwork
 import Simulation
 
-/// A port of HAProxy as components use it, with whole messages instead of bytes.
+/// An HAProxy port for simulated components, which send whole messages instead of bytes.
 package final class Frontend: Sendable {
     let backend: Backend?
     private let isHTTP: Bool

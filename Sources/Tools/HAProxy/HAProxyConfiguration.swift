@@ -26,7 +26,7 @@ struct HAProxyConfiguration {
     struct Proxy {
         var name = ""
         var section = Section.defaults
-        /// Where it begins in the file.
+        /// The line at which the section begins.
         var line = 0
         var binds: [Endpoint] = []
         var defaultBackend: String?
@@ -40,7 +40,7 @@ struct HAProxyConfiguration {
         /// The path of `option httpchk`.
         var checkPath: String?
         var servers: [Server] = []
-        /// What `default-server` and `http-check connect` set.
+        /// The server defaults, which `default-server` and `http-check connect` set.
         var template = Server()
 
         /// The name of the backend that gets a frontend's connections.
@@ -68,7 +68,7 @@ struct HAProxyConfiguration {
     /// Whether there is any listener. HAProxy does not start without one.
     let hasListener: Bool
 
-    /// Names are looked up in `files`.
+    /// Parses the configuration, and resolves host names with `files`.
     ///
     /// - Throws: What is wrong, with its place.
     init(_ text: String, path: String, files: FileSystem) throws(HAProxyError) {

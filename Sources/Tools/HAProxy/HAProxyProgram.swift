@@ -7,7 +7,7 @@ package import Userland
 package struct HAProxyProgram: Applet {
     package static let usage = "[-c] -f FILE"
     package static let file = "/etc/haproxy/haproxy.cfg"
-    /// The content of `file` that the Debian package installs.
+    /// The default configuration that the Debian package installs at `file`.
     package static let packagedConfiguration = Embedded.haproxy
 
     package init() {}

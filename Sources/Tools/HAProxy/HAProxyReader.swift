@@ -30,7 +30,7 @@ struct HAProxyReader {
 
     private var place: String { "parsing [\(path):\(number)] : " }
 
-    /// Names are looked up in `files`.
+    /// Reads the configuration, and resolves host names with `files`.
     ///
     /// - Throws: The first error, with its place.
     init(_ text: String, path: String, files: FileSystem) throws(HAProxyError) {

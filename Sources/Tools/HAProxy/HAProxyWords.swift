@@ -6,7 +6,7 @@ enum HAProxyWords {
     /// The part of a proxy to which a keyword belongs. A `listen` has both.
     enum Side: String, CaseIterable { case frontend, backend }
 
-    /// Shape: the text before a line's colon, to the words after it.
+    /// Maps the text before each line's colon to the words after the colon.
     private static let lists: [String: [String]] = TextFile.lines(Embedded.haproxyWords)
         .filter { !$0.hasPrefix("#") }.reduce(into: [:]) { lists, line in
             let parts = line.split(separator: ":")
@@ -20,17 +20,17 @@ enum HAProxyWords {
     static let ofBind = list("bind")
     static let ofServer = list("server")
 
-    /// The words that may follow `start` in a proxy, such as `[]` or `["option"]`; empty if the file does not say.
+    /// The words that may follow `start` (such as `[]` or `["option"]`) in a proxy; empty if the file lists none.
     static func ofProxy(after start: [String]) -> [String] {
         (["proxy"] + Side.allCases.map(\.rawValue)).flatMap { list([$0] + start) }
     }
 
-    /// The side that `word` after `start` requires; nil if both sides allow it.
+    /// The side on which `word` is allowed after `start`; nil if it is allowed on both sides.
     static func side(of word: String, after start: [String]) -> Side? {
         Side.allCases.first { list([$0.rawValue] + start).contains(word) }
     }
 
-    /// The end of an error about `word`, with the most similar of `known` if there is one.
+    /// The end of the error message for `word`. It suggests the most similar word in `known`, if one is close.
     static func suggestion(for word: String, among known: [String]) -> String {
         let distances = known.map { (word: $0, distance: Suggestion.distance(word, $0)) }
         guard let nearest = distances.min(by: { $0.distance < $1.distance }),

@@ -53,7 +53,7 @@ struct Chart {
         }
     }
 
-    /// A version that is written as a number counts as text.
+    /// Parses `Chart.yaml`. A version that is written as a number is converted to a string.
     private static func metadata(_ file: [UInt8]) throws -> Value {
         var metadata = try ChartValues.parse(file, name: "Chart.yaml")
         for field in ["version", "appVersion"] where metadata[field]?.real != nil {
@@ -67,7 +67,7 @@ struct Chart {
         try self.init(Self.bundle(at: path, files))
     }
 
-    /// The files of an archive, or of a directory without those that its `.helmignore` excludes.
+    /// Reads the files of an archive or a directory. For a directory, omits the files that `.helmignore` excludes.
     static func bundle(at path: String, _ files: FileSystem) throws -> FileBundle {
         var bundle = (try? files.read(path)).flatMap(FileBundle.init(packed:)) ?? FileBundle()
         let ignored = try IgnoredFiles(
@@ -79,7 +79,7 @@ struct Chart {
         return bundle
     }
 
-    /// The names of the dependencies that `charts` lacks.
+    /// The names of the dependencies that are missing from the `charts` directory.
     var missingDependencies: [String] {
         metadata.list("dependencies").map { $0.text("name") }.filter { name in
             !subcharts.contains { $0.name == name }

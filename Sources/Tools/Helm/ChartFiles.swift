@@ -32,7 +32,7 @@ enum ChartFiles {
         return .object(object)
     }
 
-    /// `*` and `?` stay within one directory, `**` does not; `{a,b}` and `[a-c]` are choices.
+    /// Compiles a glob. `*` and `?` do not match `/`, but `**` does. `{a,b}` and `[a-c]` list alternatives.
     static func pattern(_ glob: String) throws -> LinearPattern {
         let signs = ["**": ".*", "*": "[^/]*", "?": "[^/]", "{": "(?:", "}": ")", ",": "|"]
         let source = try LinearPattern(#"\*\*|[*?{},.+()|^$]"#).replacing(in: glob) {
@@ -41,7 +41,7 @@ enum ChartFiles {
         return try LinearPattern("^(?:\(source))$")
     }
 
-    /// The files by their names without directories, as the `data` of a ConfigMap or Secret.
+    /// Formats the files as the YAML `data` of a ConfigMap or Secret. Each key is a file name without its directory.
     private static func yaml(_ files: [(path: String, bytes: [UInt8])], encode: ([UInt8]) -> String)
         -> Datum
     {
@@ -74,7 +74,7 @@ struct IgnoredFiles {
         }
     }
 
-    /// Whether a rule names the file or a folder that it is in.
+    /// Whether a rule matches the file or a folder that contains the file.
     func contains(_ path: String) -> Bool {
         let parts = path.split(separator: "/").map(String.init)
         return parts.indices.contains { index in

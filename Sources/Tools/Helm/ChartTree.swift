@@ -9,7 +9,7 @@ import Userland
 /// Upstream: helm pkg/chart/v2/util dependencies.go, pkg/chart/common/util coalesce.go.
 struct ChartTree {
     let chart: Chart
-    /// Where its files appear in messages: `web/charts/db`.
+    /// The folder that messages show for the chart's files, such as `web/charts/db`.
     let folder: String
     /// The values. A subchart's values are under the subchart's name.
     private(set) var values: Value
@@ -18,7 +18,7 @@ struct ChartTree {
     /// All charts of the tree, each subchart before its parent.
     var all: [ChartTree] { children.flatMap(\.all) + [self] }
 
-    /// The files in the `crds` of all charts.
+    /// The files in the `crds` folders of all charts.
     var definitions: [(path: String, bytes: [UInt8])] {
         all.reversed().flatMap { tree in
             tree.chart.bundle.below("crds").sorted.map {
@@ -71,7 +71,7 @@ struct ChartTree {
         return conditions.first ?? (tagged.isEmpty || tagged.contains(true))
     }
 
-    /// What an item of `import-values` adds to the parent's values.
+    /// Returns the values that one `import-values` entry adds to the parent chart's values.
     private static func imported(_ item: Value, from child: Value) -> Value {
         guard
             let value = member(
@@ -105,7 +105,7 @@ struct ChartTree {
             }
             // An empty map accepts any key.
             guard let members = value.object, defaults != [:] else { return [] }
-            // A new key in an open map accepts the same fields as the default entries.
+            // In a map that accepts any key, a new entry may have the same fields as the default entries.
             let fields =
                 open.contains(name)
                 ? defaults.object?.reduce([:] as Value) { $0.overlaid(with: $1.value) } : nil
@@ -114,7 +114,7 @@ struct ChartTree {
             }
         }
         var own = values
-        // A parent chart sets these for its own purposes.
+        // A parent chart sets `global` and `enabled` for its own purposes, so do not report them.
         if folder != chart.name {
             own["global"] = nil
             own["enabled"] = nil

@@ -2,9 +2,9 @@ import API
 import Encoding
 import Userland
 
-/// The values that `-f`, `--set` and its variants give.
+/// Reads the values given with `-f`, `--set` and the variants of `--set`.
 ///
-/// As in Helm, only `--set` gives integers. Each number of a file or of JSON is a float.
+/// As in Helm, only `--set` produces integers. Numbers from a file or from JSON are always floats.
 enum ChartValues {
     static func parse(_ bytes: [UInt8], name: String) throws -> Value {
         let value: Value
@@ -77,7 +77,7 @@ enum ChartValues {
         } ?? change(value)
     }
 
-    /// Merges `given` over `defaults`. A default is dropped if it is null or is set to null.
+    /// Merges `given` over `defaults`. A default is dropped if its merged value is null.
     static func coalesced(_ given: Value, over defaults: Value) -> Value {
         guard var result = given.object, let members = defaults.object else { return given }
         for (name, standard) in members {

@@ -74,7 +74,7 @@ struct Deployer {
 
     /// Waits until each object is ready or has failed.
     ///
-    /// - Throws: Which ones are not ready.
+    /// - Throws: An error that lists the objects that are not ready.
     private func waitUntilReady(_ objects: [Value]) async throws {
         let end = deadline
         var open = objects
@@ -143,7 +143,7 @@ struct Deployer {
             }, waits: objects.isEmpty && waits)
     }
 
-    /// Runs the hooks of `event` by weight, each Job or Pod to its end; returns their names.
+    /// Runs the hooks of `event` in order of weight, and waits for each Job or Pod. Returns the hooks' names.
     @discardableResult
     func runHooks(_ event: String, of release: Release) async throws -> [String] {
         let hooks = release.value.list("hooks").filter {

@@ -17,7 +17,7 @@ struct Engine {
         let name: String
     }
 
-    /// A template cannot wait for the API server, so a run records its lookups, and is repeated with the answers.
+    /// Templates cannot wait for the API server, so a run records their lookups and is then repeated with the answers.
     private typealias Unanswered = Confined<[Query]>
 
     /// What templates see as `.Release`.
@@ -28,7 +28,7 @@ struct Engine {
     /// Nil if Helm does not contact a cluster. `lookup` then finds nothing.
     let lookUp: ((Query) async throws -> Value)?
 
-    /// The output of each template, by its path. Order: by path.
+    /// The output of each template, sorted by path.
     func outputs(of tree: ChartTree) async throws -> [(path: String, text: String)] {
         var answers: [Query: Value] = [:]
         for _ in 0..<Self.lookupRounds {
@@ -60,7 +60,7 @@ struct Engine {
         var set = TemplateSet(functions: functions, isStrict: true)
         var files = [File]()
         _ = scope(of: tree, values: Datum(tree.values), isRoot: true, files: &files)
-        // A parent's `define` wins over that of a subchart, because it is read later.
+        // Parents are read last, so that a parent's `define` overrides a subchart's.
         files.sort {
             ($0.path.count { $0 == "/" }, $0.path) > ($1.path.count { $0 == "/" }, $1.path)
         }
@@ -77,7 +77,7 @@ struct Engine {
 
     private typealias File = (path: String, text: String, folder: String, scope: Datum)
 
-    /// What the templates of one chart see as `.`; they are added to `files`.
+    /// Returns the value that one chart's templates see as `.`, and adds those templates to `files`.
     private func scope(of tree: ChartTree, values: Datum, isRoot: Bool, files: inout [File])
         -> Datum
     {

@@ -141,7 +141,7 @@ extension HelmCommand {
             : print(release.value)
     }
 
-    /// Creates what does not belong to the release: its namespace, and the definitions in `crds`.
+    /// Creates the objects that the release does not own: its namespace, and the definitions in `crds`.
     private func prepare(for tree: ChartTree, _ store: ReleaseStore) async throws {
         if options.has("create-namespace") {
             try await store.apply([

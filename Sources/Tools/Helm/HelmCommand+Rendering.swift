@@ -5,7 +5,7 @@ import Machine
 import Template
 import Userland
 
-/// From a chart to a revision of a release; `helm template` and `helm lint`.
+/// Renders a chart into a revision of a release. Also implements `helm template` and `helm lint`.
 extension HelmCommand {
     /// Renders a release. With a `store`, templates can look up the cluster's objects.
     func release(
@@ -58,7 +58,7 @@ extension HelmCommand {
             )
         }
         let isUpgrade = revision > 1 || options.has("is-upgrade")
-        // Without a cluster, Helm knows only client-go's kinds, which exclude APIService.
+        // Without a cluster, Helm knows only the kinds built into client-go. APIService is not one of them.
         let kinds = ResourceCatalog.shared.kinds.filter {
             store != nil || !$0.apiVersion.hasPrefix("apiregistration.")
         }

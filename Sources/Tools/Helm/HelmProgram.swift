@@ -47,7 +47,7 @@ package struct HelmProgram: Applet {
         "dep": "dependency", "hist": "history",
     ]
 
-    /// The program.
+    /// Creates the program.
     package init() {}
 
     package func main(_ call: Call) async throws -> Int32 {

@@ -98,7 +98,7 @@ struct Release {
             .joined()
     }
 
-    /// When it was deployed, in the notation of strftime(3).
+    /// Returns the time at which this revision was deployed. `format` uses the notation of strftime(3).
     func time(_ format: String = "%a %b %e %H:%M:%S %Y") -> String {
         CivilTime(rfc3339: info.text("last_deployed")).map { TimeFormat.render($0.inUTC, format) }
             ?? ""
@@ -128,7 +128,7 @@ struct Release {
             + (notes.isEmpty ? [] : ["NOTES:"] + notes)
     }
 
-    /// The given and the computed values, if `computed` is set, followed by the hooks and the manifest.
+    /// Lists the hooks and the manifest. If `computed` is set, the user-supplied and computed values come first.
     func details(computed: Value?) -> [String] {
         let values = computed.map {
             [

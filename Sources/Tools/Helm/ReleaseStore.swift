@@ -20,9 +20,9 @@ struct ReleaseStore {
             .first { !$0.isEmpty } ?? namespace
     }
 
-    /// Runs kubectl, on `objects` if they are given.
+    /// Runs kubectl, and passes it `objects` if they are given. Does nothing if `objects` is an empty list.
     ///
-    /// - Throws: Its error.
+    /// - Throws: kubectl's error.
     @discardableResult
     func kubectl(_ words: [String], on objects: [Value]? = nil) async throws -> String {
         if objects == [] { return "" }
@@ -48,7 +48,7 @@ struct ReleaseStore {
                 ["apply", "--server-side", "--force-conflicts=\(forces)", "--field-manager=helm"],
                 on: objects)
         } catch let error as HelmError {
-            // The rest is kubectl's advice.
+            // Drop the rest of the message, which is kubectl's advice.
             guard let conflict = error.description.firstRange(of: "\nPlease review") else {
                 throw error
             }
@@ -59,7 +59,7 @@ struct ReleaseStore {
         }
     }
 
-    /// What `lookup` gives: the object, the list if no name is given, or nothing.
+    /// The result of `lookup`: the named object (an empty map if it is missing), or a list if no name is given.
     func lookUp(_ query: Engine.Query) async throws -> Value {
         let type =
             query.apiVersion.halves(at: "/").map { "\(query.kind).\($1).\($0)" } ?? query.kind
@@ -106,7 +106,7 @@ struct ReleaseStore {
 
     func save(_ release: Release) async throws { try await apply([release.secret]) }
 
-    /// The revisions of one release or of all. Order: by name, then oldest first.
+    /// The revisions of one release, or of all releases. They are sorted by name, and then oldest first.
     func revisions(of name: String?, inAllNamespaces: Bool = false) async throws -> [Release] {
         try await get([
             "secrets", inAllNamespaces ? "-A" : "--namespace=" + namespace, "-l",

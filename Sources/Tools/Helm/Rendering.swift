@@ -5,7 +5,7 @@ import Simulation
 import Template
 import Userland
 
-/// The manifests, hooks and notes that a chart gives for some values.
+/// The manifests, hooks and notes that result from rendering a chart with a set of values.
 struct Rendering {
     /// One YAML document.
     struct Document {
@@ -79,7 +79,7 @@ struct Rendering {
         documents.sort { rank($0) < rank($1) }
     }
 
-    /// The documents of a text. Only the last keeps the white space at its end.
+    /// Splits a text into documents. Only the last document keeps its trailing white space.
     static func split(_ text: String) -> [String] {
         let parts = ("\n" + text.drop(while: \.isWhitespace)).split(
             separator: "\n---", omittingEmptySubsequences: false)

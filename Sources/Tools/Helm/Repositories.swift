@@ -17,10 +17,10 @@ struct Repositories {
         "\(home)/.cache/helm/repository/\(name)-index.yaml"
     }
 
-    /// Each has a `name` and a `url`.
+    /// The repositories, each with a `name` and a `url`.
     var all: [Value] { (try? call.process.yaml(at: file))?.list("repositories") ?? [] }
 
-    /// Adds a repository and fetches its index, or with nil removes it.
+    /// Adds a repository and fetches its index. If `url` is nil, removes the repository.
     func set(_ name: String, url: String?) async throws {
         var entries = all.filter { $0.text("name") != name }
         if let url {
@@ -40,7 +40,7 @@ struct Repositories {
         (try? call.process.yaml(at: cache(name)))?["entries"].object ?? Object()
     }
 
-    /// The chart at a path or URL, `REPOSITORY/NAME`, or `NAME` in the repository or registry at `url`.
+    /// Loads a chart by path, URL or `REPOSITORY/NAME`, or by `NAME` from the repository or registry at `url`.
     func chart(_ name: String, version: String?, in url: String?) async throws -> Chart {
         if url == nil, call.files.exists(call.process.resolve(name)) {
             return try Chart(at: call.process.resolve(name), call.files)
@@ -64,7 +64,7 @@ struct Repositories {
             return try await chart(inner, version: version, in: entry.text("url"))
         }
         let address = url.hasPrefix("oci://") ? "https" + url.dropFirst(3) : url
-        // An unknown registry is reported as one that lacks the chart.
+        // For an unknown registry, report that the chart was not found.
         let index = url == address ? try await index(at: address) : try? await index(at: address)
         let entries = index["entries"][name].array ?? []
         let listed = entries.first {
@@ -77,7 +77,7 @@ struct Repositories {
         if entries.first["annotations"][PublishedChart.annotation] != nil,
             let exact = version.flatMap(Self.lowest)
         {
-            // If the site lacks this archive, the site records the gap.
+            // If the site does not have this archive, the site itself records the missing file as a gap.
             if let found = try? await chart(
                 Path.join(address, "\(name)-\(exact).tgz"), version: nil, in: nil)
             {

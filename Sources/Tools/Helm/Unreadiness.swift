@@ -110,7 +110,7 @@ struct Unreadiness {
         return mustEnd ? waiting("Job in progress") : nil
     }
 
-    /// The first of the status's `counts` that is below `wanted`. Shape: label in the message to field name.
+    /// Reports the first status field whose count is below `wanted`. `counts` maps message labels to status fields.
     private static func shortage(
         _ wanted: Int, _ status: Value, _ counts: KeyValuePairs<String, String>
     ) -> Self? {

@@ -4,9 +4,9 @@ import Userland
 
 /// A chart's `values.schema.json`.
 ///
-/// Source: JSON Schema 2020-12 and draft 7, in which `format` only describes. The messages are those that Helm prints.
+/// Source: JSON Schema 2020-12 and draft 7, in which `format` is not validated. The error messages are Helm's.
 ///
-/// Below a failed `anyOf` or `oneOf`, Helm also lists why each choice has failed.
+/// When an `anyOf` or `oneOf` fails, Helm also lists why each alternative failed.
 struct ValuesSchema {
     private let root: Value
     private var budget = WorkBudget()
@@ -66,7 +66,7 @@ struct ValuesSchema {
         try check(value, schema, at: "").isEmpty
     }
 
-    /// The further schemas that the value or one of its members must meet.
+    /// The additional schemas that the value, or one of its members, must satisfy.
     private func parts(of value: Value, _ schema: Value) throws -> [(Value, Value, name: String?)] {
         var parts: [(Value, Value, name: String?)] = schema.list("allOf").map { (value, $0, nil) }
         if let reference = schema["$ref"].string {

@@ -1,4 +1,4 @@
-/// The choices of Kubarium's command line and profile that change what kubeadm writes.
+/// The settings from Kubarium's command line and profile that affect what kubeadm writes.
 package protocol ClusterLayout: Sendable {
     /// Whether the machines start without a cluster.
     var isBare: Bool { get }
@@ -18,6 +18,6 @@ package protocol ClusterLayout: Sendable {
     /// The content of the API server's `--token-auth-file`; nil for none.
     var tokenFile: String? { get }
 
-    /// Returns the CPU request of a system pod for which kubeadm asks `millicores`.
+    /// Returns the CPU request for a system pod, given kubeadm's default request of `millicores`.
     func systemRequest(_ millicores: Int) -> String
 }

@@ -6,11 +6,11 @@ package import Machine
 package import Settings
 package import Simulation
 
-/// What kubeadm needs of the simulated cluster beyond its own machine.
+/// The parts of the simulated cluster that kubeadm needs outside its own machine.
 package protocol KubeadmCluster: Sendable {
     var simulation: Simulation { get }
     var layout: any ClusterLayout { get }
-    /// The configuration of the first control-plane node of a cluster that starts ready.
+    /// The configuration of the first control-plane node in a cluster that is already set up at the start.
     var readyConfiguration: KubeadmConfiguration { get }
     /// Where kubeadm reports a setting that has no effect.
     var settingNotes: SettingNotes { get }

@@ -23,19 +23,19 @@ package struct KubernetesVersion: Comparable, Hashable, CustomStringConvertible,
         self.init(minor: minor, patch: patch)
     }
 
-    /// The releases of a minor version that Kubarium has. Order: ascending.
+    /// The releases that Kubarium has for a minor version, in ascending order.
     package static func releases(of minor: Int) -> [KubernetesVersion] {
         (0...newestPatch).map { KubernetesVersion(minor: minor, patch: $0) }
     }
 
     private static let newestPatch = 4
 
-    /// The newest release of its minor version.
+    /// The newest patch release with the same minor version.
     package var newest: KubernetesVersion {
         KubernetesVersion(minor: minor, patch: Self.newestPatch)
     }
 
-    /// `1.36`
+    /// The major and minor version, such as `1.36`.
     package var series: String { "1.\(minor)" }
     package var description: String { "v\(series).\(patch)" }
 

@@ -8,11 +8,11 @@ final class Invocation: Sendable {
     /// `kubectl create configmap`.
     let commandPath: String
     let flags: FlagValues
-    /// The flags without those that the command redefines: in `create rolebinding --user=ann`, ann
-    /// is not a kubeconfig user.
+    /// The flags, except those that the command redefines. For example, in `create rolebinding --user=ann`, `--user`
+    /// does not select a kubeconfig user.
     let globalFlags: FlagValues
     let arguments: [String]
-    /// How many arguments came before `--`; nil without one.
+    /// The number of arguments before `--`; nil if there is no `--`.
     let argumentsBeforeDash: Int?
 
     private struct Opened {
@@ -72,14 +72,14 @@ final class Invocation: Sendable {
         try await printError("Warning: \(text)\n")
     }
 
-    /// Throws with `--warnings-as-errors` if the server warned of something.
+    /// Throws if `--warnings-as-errors` is set and the server has sent a warning.
     func failOnWarnings() throws(KubectlError) {
         let count = opened.value.warnings.count
         guard globalFlags.bool("warnings-as-errors"), count > 0 else { return }
         throw .message("\(count) warning\(count == 1 ? "" : "s") received")
     }
 
-    /// One line of standard input, without its end.
+    /// Reads one line of standard input, without the line ending.
     func readLine() async throws(KubectlError) -> String {
         var line: [UInt8] = []
         while line.count < 4096 {
@@ -126,7 +126,7 @@ final class Invocation: Sendable {
         return mapper
     }
 
-    /// The namespace that commands work in: the flag's, the context's, or `default`.
+    /// The namespace for commands. It comes from `--namespace`, or else from the context, or else it is `default`.
     func namespace() throws(KubectlError) -> String { try config().namespace }
 
     // MARK: - Common flags
@@ -155,7 +155,7 @@ enum DryRun: Sendable {
     /// The server processes the request, but does not store the result.
     case server
 
-    /// What is added to the line about an object.
+    /// The suffix that marks a dry run in the line that reports an object.
     var suffix: String {
         switch self {
         case .none: ""

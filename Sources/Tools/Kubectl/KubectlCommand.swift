@@ -21,7 +21,7 @@ package enum KubectlCommand {
     /// The names of kubectl's commands, as its help lists them.
     package static var commandNames: [String] { CommandTree.root.subcommands.map(\.name) }
 
-    /// The indices of the words that are flag values: 2 in `get -n web po`.
+    /// The indices of the words that are flag values. For `get -n web po`, the only such index is 2.
     package static func flagValues(in words: [String]) -> Set<Int> {
         let flags = CommandResolution(CommandTree.root, words).command.flags + GlobalFlags.all
         var values: Set<Int> = []

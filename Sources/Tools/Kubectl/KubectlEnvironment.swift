@@ -3,8 +3,8 @@ package import Simulation
 
 /// Everything outside kubectl that kubectl uses.
 ///
-/// The same kubectl runs at the prompt of the master, in a container of the ambassador image and as
-/// a client of its own: only this environment differs.
+/// The same kubectl code runs at the master's prompt, in a container of the ambassador image, and as a standalone
+/// client. Only this environment differs.
 package struct KubectlEnvironment: Sendable {
     package var simulation: Simulation
     /// Creates a transport to the server that a kubeconfig names. The server need not be reachable.
@@ -17,7 +17,7 @@ package struct KubectlEnvironment: Sendable {
     package var isOutputTerminal: Bool
     /// `KUBECONFIG`, `HOME`, `KUBERNETES_SERVICE_HOST`, ...
     package var variables: [String: String]
-    /// Absolute; relative paths are taken from here.
+    /// The absolute path against which relative paths are resolved.
     package var workingDirectory: String
     package var files: any KubectlFiles
     /// The machine that kubectl runs on, for ports and other programs; nil if there is none.
@@ -70,7 +70,7 @@ package protocol KubectlHost: Sendable {
 
     /// kubectl's PID.
     var processID: Int { get }
-    /// Unit: seconds east of UTC, for times in log lines.
+    /// The local offset in seconds east of UTC, for the times in log lines.
     var secondsFromUTC: Int { get }
 
     /// Opens a port of the machine until kubectl ends; port 0 is any that is free.
@@ -134,7 +134,7 @@ package struct KubectlFileStatus: Hashable, Sendable {
     package var kind: Kind
     /// The twelve permission bits.
     package var mode: UInt16
-    /// Unit: seconds since 1970.
+    /// The modification time, in seconds since 1970.
     package var modifiedSeconds: Int
 
     package init(kind: Kind, mode: UInt16, modifiedSeconds: Int) {

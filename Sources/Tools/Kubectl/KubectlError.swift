@@ -37,7 +37,7 @@ package indirect enum KubectlError: Error, Sendable {
         if case .server(let status) = self { status.reason == .notFound } else { false }
     }
 
-    /// The bare text, for wrapping into another one: `pods "x" not found`.
+    /// The text without a prefix, for use inside another message: `pods "x" not found`.
     package var text: String {
         switch self {
         case .message(let text), .bare(let text): text
@@ -50,7 +50,7 @@ package indirect enum KubectlError: Error, Sendable {
         }
     }
 
-    /// A server error with `words` before its message. The reason is kept.
+    /// This error with `words` before its message. A server error keeps its reason.
     func prefixed(_ words: String) -> KubectlError {
         switch self {
         case .server(var status):

@@ -31,7 +31,7 @@ package final class KubectlMemory: Sendable {
         return value
     }
 
-    /// The bytes of the base64 `text` of a kubeconfig's `member`, such as `client-key`.
+    /// Decodes `text`, the base64 value of the kubeconfig field `member`, such as `client-key`.
     func decoded(_ text: String, of member: String) -> [UInt8]? {
         if let last = credentials.value[member], last.text == text { return last.bytes }
         let bytes = Base64.decode(text)
@@ -45,7 +45,7 @@ package final class KubectlMemory: Sendable {
         return certificates.value.chain
     }
 
-    /// The resources of `base`, then those that the aggregated discovery `document` lists.
+    /// A mapper with the resources of `base`, followed by those in the aggregated discovery `document`.
     func mapper(_ base: ResourceMapper, adding document: Value, from path: String) -> ResourceMapper
     {
         if let last = discovery.value[path], last.base == base, last.document == document {

@@ -2,13 +2,13 @@ import Phrases
 
 /// Enforces the limits on the memory and processor time of a learner's process.
 ///
-/// Processor time above `Defaults.processorShare` adds to a debt, which idle time reduces. At the
-/// limit, the running command is interrupted. At twice the limit, the session ends.
+/// Processor time above `Defaults.processorShare` adds to a debt, and idle time reduces that debt. When the debt
+/// reaches the limit, the running command is interrupted. At twice the limit, the session ends.
 struct Allowance {
     enum Action: Equatable { case interrupt(Phrase), end(Phrase) }
 
     private let limits: ClassSettings.Limits
-    /// The process's total processor time at the last tick. Unit: seconds.
+    /// The process's total processor time at the last tick, in seconds.
     private var used = 0.0
     private var debt = 0.0
 

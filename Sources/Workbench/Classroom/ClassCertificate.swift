@@ -2,11 +2,11 @@ import Foundation
 import PKI
 import Simulation
 
-/// The self-signed certificate for one address. A browser that has accepted it does not ask again.
+/// The self-signed certificate for one address. A browser warns only until its user has accepted the certificate.
 struct ClassCertificate: Codable, Equatable, Sendable {
     let der: Data
     let privateKeyPEM: String
-    /// When the certificate was created. Unit: seconds since 1970.
+    /// When the certificate was created, in seconds since 1970.
     let made: Int64
 
     init(address: String, now: Date) throws {
@@ -17,7 +17,7 @@ struct ClassCertificate: Codable, Equatable, Sendable {
         privateKeyPEM = identity.privateKeyPEM
     }
 
-    /// Whether the certificate is valid at `now` and for `Defaults.certificateMargin` longer.
+    /// Whether the certificate is valid at `now` and stays valid for at least `Defaults.certificateMargin`.
     func lasts(from now: Date) -> Bool {
         let age = now.timeIntervalSince1970 - Double(made)
         let lifetime = (PKI.Defaults.leafLifetime - Defaults.certificateMargin).components.seconds
@@ -26,7 +26,7 @@ struct ClassCertificate: Codable, Equatable, Sendable {
 }
 
 extension ClassRecord {
-    /// Returns the saved certificate for `address`, or a new one if it is missing or expires soon.
+    /// Returns the saved certificate for `address`. Creates a new one if the saved one is missing or expires soon.
     mutating func certificate(for address: String, now: Date) throws -> ClassCertificate {
         if let kept = certificates[address], kept.lasts(from: now) { return kept }
         let new = try ClassCertificate(address: address, now: now)

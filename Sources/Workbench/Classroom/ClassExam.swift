@@ -1,6 +1,6 @@
 import Drills
 
-/// An exam that a teacher has set. It ends for all at once, so a learner who comes late has less time.
+/// An exam that a teacher has set. All learners share one end time, so a learner who comes late has less time.
 ///
 /// ```
 /// ──── all work ────┤end├── those with more time work ──┤last end├── a few minutes ──┤reportTime├
@@ -23,7 +23,7 @@ struct ClassExam: Codable, Equatable, Sendable {
         reportsAt = end + Defaults.reportDelaySeconds
     }
 
-    /// When the exam is over for all, and the learners get their reports.
+    /// The time at which the exam ends for all learners and the reports are released.
     var reportTime: Int { reportsAt }
 
     /// The common end time, followed by the end times of the learners with more time.
@@ -31,7 +31,7 @@ struct ClassExam: Codable, Equatable, Sendable {
 
     func end(of learner: String) -> Int { laterEnds?[learner] ?? end }
 
-    /// Adds `minutes` to the learner's time. If the time is already up, the minutes count from `now`.
+    /// Adds `minutes` to the learner's time. If the time is already up, the extra minutes start at `now`.
     ///
     /// - Throws: If the exam is over for all, or `minutes` is out of range.
     mutating func give(_ minutes: Int, to learner: String, now: Int) throws(Refusal) {

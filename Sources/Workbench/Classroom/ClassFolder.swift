@@ -41,13 +41,13 @@ final class ClassFolder: Sendable {
         self.lock = lock
     }
 
-    // A child that is being started shares the lock, so closing alone would not release it.
+    // Unlock explicitly. A newly forked child shares the lock, so closing the file would not release it.
     deinit {
         flock(lock, LOCK_UN)
         close(lock)
     }
 
-    /// The saved record or a new one, with a seat for every learner who has a folder.
+    /// Returns the saved record, or else a new one. In both cases, every learner who has a folder gets a seat.
     ///
     /// - Throws: If `class.json` cannot be used; the file then stays as it is.
     func load(_ formats: any StoredFormats, wantingOneSeed: Bool = false) throws(Refusal)
@@ -74,7 +74,7 @@ final class ClassFolder: Sendable {
         return record
     }
 
-    /// Prepares `hand-ins` for `kubarium grade`: writes the class word, and a folder for each learner.
+    /// Prepares `hand-ins` for `kubarium grade`: writes the class word, and creates a folder for each learner.
     func prepareHandIns(for record: ClassRecord) throws(Refusal) {
         if record.seats.isEmpty { return }
         if let word = record.seedWord, word != savedSeedWord {

@@ -2,12 +2,12 @@ import Digests
 import Encoding
 import UserFiles
 
-/// Makes the codes and keys of a class, and checks the ones that browsers send.
+/// Generates the codes and keys of a class, and verifies the codes and keys that browsers send.
 ///
-/// A join code has 31^8 values. At ten tries a minute, 250 addresses that guess for an hour succeed with a
-/// chance of 1 in 5 million. A personal code has 31^6 values, so one address needs about a million hours.
+/// A join code has 31^8 values. If 250 addresses each guess ten times a minute for an hour, their chance of success is
+/// 1 in 5 million. A personal code has 31^6 values, so one address needs about a million hours to guess it.
 struct ClassLogin {
-    /// What a browser must know.
+    /// A secret that a browser must present.
     enum Secret { case code(String), key(String), personalCode(String) }
 
     /// The number of wrong tries since `windowStart`, by client address.
@@ -23,13 +23,13 @@ struct ClassLogin {
     /// The teacher's key, or a learner's token.
     static func newKey() -> String { secret(26) }
 
-    /// The key of `kubarium web`. It is kept in the learner's `state` folder, so that an open tab outlasts a restart.
+    /// Returns the key for `kubarium web`. It is saved in the `state` folder, so that an open tab survives a restart.
     static func lastingKey(in state: String) -> String {
         let folder = PrivateFolder(state)
         let key = newKey()
         let saved = (try? folder.read(keyFile)).map { String(decoding: $0, as: UTF8.self).trimmed }
         if let saved, saved.count == key.count { return saved }
-        // A key that cannot be saved still serves this run.
+        // If the key cannot be saved, it is still valid for this run.
         try? folder.write(Array((key + "\n").utf8), to: keyFile)
         return key
     }
@@ -86,7 +86,7 @@ struct ClassLogin {
         throw refusal
     }
 
-    /// A learner's name, which also names a folder.
+    /// Validates a learner's name, which is also used as a folder name. Returns the name with normalized spaces.
     static func name(_ given: String) throws(Refusal) -> String {
         let name = given.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         guard (1...40).contains(name.unicodeScalars.count), name.utf8.first != UInt8(ascii: "."),

@@ -3,7 +3,7 @@ import Encoding
 import Foundation
 
 extension ClassRecord {
-    /// What the teacher reads at the start. `earlier` is the record as the last run has left it.
+    /// Returns the start-up message for the teacher. `earlier` is the record saved by the previous run.
     func greeting(_ settings: ClassSettings, after earlier: ClassRecord) -> String {
         let url = url ?? ""
         let indent = "             "

@@ -7,7 +7,7 @@ import SavedWork
 ///    if the learner leaves, the code is used, or the teacher frees the seat or removes the learner.
 /// 2. No entry is ever deleted, so a name never leads to another learner's work by accident.
 /// 3. No new name differs from a known one only in case.
-/// 4. A name with other accents may be another learner's, so it opens a seat only with that seat's token or code.
+/// 4. A name with different accents may be another learner's, so it opens a seat only with that seat's token or code.
 extension ClassRecord {
     subscript(name: String) -> SeatRecord? { seats.first { $0.name == name } }
 
@@ -37,11 +37,11 @@ extension ClassRecord {
         return token
     }
 
-    /// Gives the seat called `name`, or a new one, to a browser that has `tokens`.
+    /// Assigns the seat called `name`, or else a new seat, to the browser that has presented `tokens`.
     ///
     /// `isNew` means that the learner wants a new seat even if a seat's name differs only in accents.
     ///
-    /// - Throws: If the seat is another browser's, has other accents, or its learner was removed.
+    /// - Throws: If another browser has the seat, the seat's name has different accents, or its learner was removed.
     mutating func claim(_ name: String, tokens: [String] = [], isNew: Bool = false) throws(Refusal)
         -> SeatRecord
     {
@@ -79,7 +79,7 @@ extension ClassRecord {
         }
     }
 
-    /// Sets `lab` as the lab to open next at every seat, including seats that are added later.
+    /// Makes every seat open `lab` next, including seats that are added later.
     mutating func openForAll(_ lab: LabKey) {
         self.lab = lab
         for index in seats.indices { seats[index].dueLab = lab }

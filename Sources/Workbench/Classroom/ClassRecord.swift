@@ -1,6 +1,6 @@
-/// What a class keeps over a restart, apart from the learners' work: the content of `class.json`.
+/// The content of `class.json`: the class's state that survives a restart, apart from the learners' work.
 struct ClassRecord: Codable, Equatable, Sendable {
-    /// The layout of the class folder.
+    /// The version of the class folder's layout.
     static let currentVersion = 2
 
     var version = currentVersion
@@ -8,17 +8,17 @@ struct ClassRecord: Codable, Equatable, Sendable {
     var key = ClassLogin.newKey()
     /// The join code. A class on loopback does not ask for it.
     var code = ClassLogin.newCode()
-    /// The learners' address at the last start.
+    /// The URL that learners used when the class was last started.
     var url: String?
     /// The certificate for each address that was given with `--listen`.
     var certificates: [String: ClassCertificate] = [:]
-    /// The teacher's last message and last lab, for those who come later.
+    /// The teacher's latest announcement and chosen lab, kept for learners who join later.
     var announcement = ""
     var lab: LabKey?
     var exam: ClassExam?
     /// Nil until the teacher has closed the hand-ins of a lab.
     var closedLabs: [ClosedLab]?
-    /// The class word, which with a learner's name determines that learner's seed. Nil if all use the default seeds.
+    /// The class word, which together with a learner's name determines that learner's seed. Nil for default seeds.
     var seedWord: String?
     /// The seats, in the order in which they were first taken.
     var seats: [SeatRecord] = []
@@ -27,7 +27,7 @@ struct ClassRecord: Codable, Equatable, Sendable {
 /// A lab whose hand-ins the teacher has closed.
 struct ClosedLab: Codable, Equatable, Sendable {
     let lab: LabKey
-    /// How many proofs each learner had saved at closing time. Only those can still be collected.
+    /// How many proofs each learner had saved when the hand-ins were closed. Later proofs are not collected.
     let proofCounts: [String: Int]
 }
 
@@ -42,9 +42,9 @@ struct SeatRecord: Codable, Equatable, Sendable {
     enum Owner: Codable, Equatable, Sendable {
         /// The first learner who joins with the name.
         case firstClaimant
-        /// The browser that has this token. After the learner has left, no browser has it.
+        /// The browser that holds this token. After the learner leaves, no browser holds the token.
         case browser(token: String)
-        /// Nobody, until the teacher frees the name.
+        /// Nobody may use the seat until the teacher frees the name.
         case removed
     }
 
@@ -55,13 +55,13 @@ struct SeatRecord: Codable, Equatable, Sendable {
         let steps: Int
     }
 
-    /// Also the name of the learner's folders.
+    /// The learner's name, which is also the name of the learner's folders.
     let name: String
     var owner = Owner.firstClaimant
-    /// The code that, with the name, opens the seat in any browser. Nil until the learner is shown one.
+    /// With this code and the name, any browser can open the seat. Nil until the learner is shown a code.
     var personalCode: String?
     var place: Place?
-    /// A lab that the teacher or the learner has chosen, and that the session has not opened yet.
+    /// The lab that the teacher or the learner has chosen, if the session has not opened it yet.
     var dueLab: LabKey?
 
     var token: String? { if case .browser(let token) = owner { token } else { nil } }

@@ -14,7 +14,7 @@ package struct ClassServer: Sendable {
     private let room: NIOLoopBound<Room>
     private let files: PageFiles
     private let tls: NIOSSLContext?
-    /// The host in the printed address.
+    /// The host name in the URL that the server prints.
     private let ownHost: String
 
     /// Serves until the process is ended; `show` gets the lines for the teacher.

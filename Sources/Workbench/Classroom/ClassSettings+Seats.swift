@@ -14,10 +14,10 @@ extension ClassSettings {
                 formats: library.formats))
     }
 
-    /// Runs `ExamCloser` in a process of its own, and waits for it. Returns what to tell the teacher if it has failed.
+    /// Runs `ExamCloser` in a separate process, and waits for it. On failure, returns a message for the teacher.
     func judgeExams(of learner: String, endedBy now: Int) -> Phrase? {
         let seat = seatFolder(of: learner)
-        // The learner's session may have done it meanwhile.
+        // The learner's session may have judged the exams in the meantime.
         guard seat.awaitsJudge(at: now) else { return nil }
         let reply = try? askJudge(.endedExams, inFolderOf: learner)
         guard seat.awaitsJudge(at: now) else { return nil }

@@ -4,7 +4,7 @@ package import Labs
 
 /// What the teacher has chosen.
 package struct ClassSettings: Sendable {
-    /// How many learners may work at once, and what each may use.
+    /// Limits on the number of concurrent learners, and on the resources that each learner may use.
     package struct Limits: Sendable {
         let learners: Int
         let megabytes: Int
@@ -23,21 +23,21 @@ package struct ClassSettings: Sendable {
     let port: Int
     let folder: String?
     let limits: Limits
-    /// Whether the join code and the teacher's key of earlier starts are replaced.
+    /// Whether to replace the join code and the teacher's key that an earlier run has saved.
     package var renewsKeys = false
-    /// Whether a new class gives all learners the labs' own seeds.
+    /// Whether a new class uses each lab's default seed for all learners.
     package var wantsOneSeed = false
     /// For `kubarium web`: the state folder of the only learner.
     package var ownState: String?
     /// For `kubarium web`: the name and the class word that this learner has given.
     package var ownEnrolment: (learner: String, word: String)?
-    /// The address to listen on. Only `address` turns on TLS and the join code.
+    /// The address to listen on. TLS and the join code are enabled only if `address` is set.
     package var host: String
-    /// The program that runs sessions and grades.
+    /// The executable that the server starts for sessions and for grading.
     var program = Bundle.main.executablePath ?? CommandLine.arguments[0]
 
-    /// If `address` is nil, the server listens on loopback, without TLS or a join code. If `folder` is nil,
-    /// the server has one seat: that of `ownState`, or else a view of the session that started the server.
+    /// If `address` is nil, the server listens on loopback, without TLS or a join code. If `folder` is nil, the server
+    /// has one seat. That seat uses `ownState` if set, and otherwise shows the session that started the server.
     package init(library: LabLibrary, address: String?, port: Int, folder: String?, limits: Limits)
     {
         var library = library
@@ -58,12 +58,12 @@ package struct ClassSettings: Sendable {
 
     var language: Language { library.language }
 
-    /// This program with `words`, in the class's language.
+    /// Returns the command line that runs this program with `words`, in the class's language.
     func command(_ words: String...) -> [String] {
         [program] + words + ["--lang", library.language.rawValue]
     }
 
-    /// The variables with which another process finds the same labs, courses and faults.
+    /// The environment variables that make a child process use the same labs, courses and faults as this process.
     var libraryVariables: [String: String] {
         [
             "KUBARIUM_HOME": library.root, "KUBARIUM_FAULTS": library.ownFaults ?? "",
@@ -75,12 +75,12 @@ package struct ClassSettings: Sendable {
     func path(_ name: String) -> String { "\(folder ?? ".")/\(name)" }
 }
 
-/// A sentence for the teacher or a learner.
+/// An error with a message for the teacher or a learner.
 struct Refusal: Error, CustomStringConvertible {
     let description: String
-    /// The same message for a web page, which shows it in the reader's language.
+    /// The translatable form of the message, so that a web page can show it in the reader's language.
     let phrase: Phrase
-    /// The name of a seat that differs from the refused name only in accents. The page then offers a new seat.
+    /// The name of an existing seat, if the refused name differs from it only in accents. The page offers a new seat.
     var namesake: String?
 
     init(_ description: String) { self.init(description, description) }

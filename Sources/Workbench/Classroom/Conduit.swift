@@ -9,7 +9,7 @@ final class Conduit: ChannelInboundHandler {
     private let onBytes: (ByteBuffer) -> Void
     private let onEnd: () -> Void
 
-    /// Takes the descriptor over.
+    /// Takes ownership of the descriptor.
     init(
         _ descriptor: Int32, on loop: any EventLoop, onEnd: @escaping () -> Void = {},
         onBytes: @escaping (ByteBuffer) -> Void

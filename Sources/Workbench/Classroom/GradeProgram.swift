@@ -7,7 +7,7 @@ import UserFiles
 
 /// Runs `kubarium grade` on the class's hand-ins, with the options and formats that the manual describes.
 ///
-/// Each call blocks, and uses one processor so that the class has the others.
+/// Each call blocks, and uses only one processor, which leaves the others free for the class.
 struct GradeProgram: Sendable {
     let settings: ClassSettings
 
@@ -51,7 +51,7 @@ extension ClassSettings {
         return try? JSONDecoder().decode(JudgeReply.self, from: Data(output))
     }
 
-    /// Runs `words` with the class's labs, and waits for its end. `state` is its `KUBARIUM_STATE`.
+    /// Runs the command `words` with the class's labs, and waits until it exits. `state` sets `KUBARIUM_STATE`.
     func output(of words: [String], state: String? = nil, input: Data = Data()) throws
         -> [UInt8]
     {

@@ -8,14 +8,13 @@ import Phrases
 import Tutor
 import UserFiles
 
-/// Takes the proofs that sessions send, and knows each learner's points.
+/// Receives the proofs that sessions send, and tracks each learner's points.
 ///
 /// Judging takes seconds, so the caller judges each `nextCase()` in the background, and passes the
 /// result to `close(_:score:)`.
 ///
-/// - Invariant: A learner is told that a lab is handed in only after it is on disk. A hand-in that
-///   cannot be saved waits for `retry()`, and after a restart `collect` finds it in the seat's
-///   folder.
+/// - Invariant: A learner is told that a lab is handed in only after the hand-in is on disk. A hand-in that cannot be
+///   saved waits for `retry()`. After a restart, `collect` finds it in the seat's folder.
 struct HandInCollector {
     /// A file in `hand-ins` whose points are not known.
     struct Case: Sendable {
@@ -23,7 +22,7 @@ struct HandInCollector {
         let proof: [UInt8]
     }
 
-    /// A proof of a seat, with the points that its prompt has given it.
+    /// A proof from a seat, with the points that the seat's session awarded for it.
     private struct Delivery {
         let handIns: HandIns
         let proof: [UInt8]
@@ -44,19 +43,19 @@ struct HandInCollector {
 
     private let folder: PrivateFolder
     private let library: LabLibrary?
-    /// The score that counts, by learner and then by lab. A score is nil while it is unknown.
+    /// The score of the best attempt, by learner and then by lab. A score is nil while it is unknown.
     private var scores: [String: [LabKey: Score?]] = [:]
     private var waiting: [HandIns] = []
     /// For each learner and lab, the best delivery that could not be saved.
     private var unsaved: [Delivery] = []
-    /// The hand-ins whose files could not be read, written or judged. `retry()` takes them up again.
+    /// The hand-ins whose files could not be read, written or judged. `retry()` processes them again.
     private var postponed: [HandIns] = []
     /// The postponed hand-ins that have been reported to the teacher.
     private var reported: Set<HandIns> = []
     /// What the teacher has not been told yet.
     private var news: [Phrase] = []
 
-    /// Reads what `learners` have handed in, and completes what a crash has interrupted.
+    /// Reads the hand-ins of `learners`, and finishes any update of those files that a crash interrupted.
     init(classFolder: String, learners: [String], library: LabLibrary? = nil) {
         folder = PrivateFolder(classFolder)
         self.library = library
@@ -65,7 +64,7 @@ struct HandInCollector {
         for handIns in all { settleOrPostpone(handIns, in: labs[handIns.lab] ?? nil) }
     }
 
-    /// `[{lab, points, of}]` for the pages; the points are missing while they are not known.
+    /// Returns `[{lab, points, of}]` for the pages. Points that are not known yet are omitted.
     func points(of learner: String) -> Value {
         .array(
             scores[learner, default: [:]].sorted { $0.key < $1.key }.map { lab, score in
@@ -76,7 +75,7 @@ struct HandInCollector {
             })
     }
 
-    /// Takes a `proof` message of `PageFeed`; returns what to tell the learner, if anything.
+    /// Handles a `proof` message from `PageFeed`. Returns the reply to the learner, if any.
     ///
     /// An automatic hand-in gets a reply only if it fails or has full points.
     mutating func receive(_ message: Value, from learner: String, closed: [ClosedLab] = [])
@@ -127,7 +126,7 @@ struct HandInCollector {
             "Lab \(lab) is handed in: \(score).", "实验 \(lab) 已提交：\(score.points)/\(score.most) 分。")
     }
 
-    /// Collects from `seat` each proof that beats the current hand-in, and the work on unfinished steps.
+    /// Collects the work on unfinished steps from `seat`, and each proof that scores higher than the current hand-in.
     mutating func collect(
         from seat: SeatFolder, of learner: String, menu: LabMenu, closed: [ClosedLab]
     ) {
@@ -145,7 +144,7 @@ struct HandInCollector {
                 saveOrRetry(Delivery(proof, score: score, to: handIns))
             }
             let count = closed[lab: key].map { $0.proofCounts[learner] ?? 0 }
-            // In an exam, also take a proof with equal points: after extra time, it has the final feedback.
+            // In an exam, also take a proof with equal points: the proof after extra time has the final feedback.
             take(seat.bestWork(of: name, amongFirst: count ?? .max)) {
                 task == nil ? $0 > $1 : $0 >= $1
             }
@@ -153,7 +152,8 @@ struct HandInCollector {
         }
     }
 
-    /// Keeps a proof that the teacher has uploaded, if the judge's `reply` gives it points; returns what to tell the teacher.
+    /// Saves a proof uploaded by the teacher, if the judge's `reply` gives it points. Returns a
+    /// message for the teacher.
     mutating func accept(_ proof: HomeProof, of learner: String, reply: JudgeReply?)
         -> Phrase
     {
@@ -217,10 +217,10 @@ struct HandInCollector {
         }
     }
 
-    /// Saves `delivery`. After a failure, `save` has told the teacher, and `retry()` tries again.
+    /// Saves `delivery`. Errors are ignored here, because `save` reports them to the teacher and `retry()` tries again.
     private mutating func saveOrRetry(_ delivery: Delivery) { _ = try? save(delivery) }
 
-    /// Leaves `handIns` to `retry()`, and tells the teacher the cause once.
+    /// Postpones `handIns` until `retry()`, and reports the cause to the teacher once.
     mutating func postpone(_ handIns: HandIns, because error: any Error) {
         postponed.append(handIns)
         guard reported.insert(handIns).inserted else { return }
@@ -253,14 +253,14 @@ struct HandInCollector {
         return notices
     }
 
-    /// What has happened since the last call that the teacher must know.
+    /// Returns the messages for the teacher that have accumulated since the last call.
     mutating func takeNews() -> [Phrase] { exchange(&news, with: []) }
 
     func unsavedLabs(of learner: String) -> [LabKey] {
         unsaved.filter { $0.handIns.learner == learner }.map(\.handIns.lab)
     }
 
-    /// A warning that the grades would miss unsaved hand-ins; nil if all hand-ins are saved.
+    /// A warning that some hand-ins are unsaved and so would not be graded. Nil if all hand-ins are saved.
     var unsavedWarning: Phrase? {
         let missing = unsaved.map(\.handIns) + postponed
         guard !missing.isEmpty else { return nil }
@@ -284,13 +284,13 @@ struct HandInCollector {
         return nil
     }
 
-    /// Keeps the judged file as an attempt, and lets the best one count.
+    /// Saves the judged file as an attempt, and makes the best attempt the hand-in.
     mutating func close(_ judged: Case, score: Score) {
         reported.remove(judged.handIns)
         saveOrRetry(Delivery(judged, score: score))
     }
 
-    /// The lab as its files are now. Nil for a drill, whose points never change.
+    /// Returns the current version of the lab. Returns nil for a drill, whose points never change.
     private func lab(_ key: LabKey) -> Lab? {
         DrillName(key.description) == nil ? try? library?.lab(key.description) : nil
     }

@@ -14,7 +14,7 @@ import UserFiles
 /// hand-ins/Ann/03.txt      a copy of the best attempt, for `kubarium grade`
 /// ```
 /// **Invariants**
-/// 1. An attempt's file is never replaced or removed. Its name is the only record of the score that it had then.
+/// 1. An attempt's file is never replaced or removed. The file name is the only record of the attempt's original score.
 /// 2. The file in `hand-ins` is replaced only if an attempt has the same content. Any other file
 ///    there, such as one that the teacher has put there, must first be judged and added as an attempt.
 struct HandIns: Hashable, Sendable {
@@ -50,7 +50,7 @@ struct HandIns: Hashable, Sendable {
         }
     }
 
-    /// Keeps `proof` as an attempt, unless the same one is there already.
+    /// Saves `proof` as an attempt, unless an identical attempt exists.
     func add(_ proof: [UInt8], score: Score) throws(FileProblem) {
         let earlier = attempts
         if try isKept(proof, among: earlier.filter { $0.score == score }) { return }
@@ -62,7 +62,7 @@ struct HandIns: Hashable, Sendable {
     /// Whether an attempt has this content.
     func has(_ proof: [UInt8]) -> Bool { (try? isKept(proof, among: attempts)) == true }
 
-    /// Tells `kubarium grade` that the teacher vouches for `proof`, whichever seed it has.
+    /// Tells `kubarium grade` that the teacher has accepted `proof`, regardless of the proof's seed.
     func vouch(for proof: String) throws(FileProblem) {
         let all = classFolder.folder("hand-ins")
         let line = AcceptedProofs.line(for: proof, at: "\(learner)/\(gradedName)")
@@ -72,12 +72,12 @@ struct HandIns: Hashable, Sendable {
 
     /// Puts the best attempt into `hand-ins`, unless an unjudged file is there.
     ///
-    /// The attempts are compared by their points in `today`, the lab as it is now.
+    /// Attempts are compared by the points that they earn in `today`, the current version of the lab.
     func settle(in today: Lab?) throws(FileProblem) -> Standing {
         let attempts = attempts
         let present = try gradedFolder.read(gradedName)
         let scored = attempts.map { (name: $0.name, score: score(of: $0, in: today)) }
-        // Of equal attempts the newest counts, because it has the most work at its open step.
+        // If scores are equal, choose the newest attempt, because it has the most work on the unfinished step.
         guard let best = scored.reversed().max(by: { $1.score.beats($0.score) }),
             let proof = try attemptFolder.read(best.name)
         else { return present.map(Standing.unjudged) ?? .missing }
@@ -92,7 +92,7 @@ struct HandIns: Hashable, Sendable {
     /// Returns the score in the attempt's file name. If the lab has changed, recomputes the points for `today`.
     private func score(of attempt: KeptProof, in today: Lab?) -> Score {
         let then = attempt.score
-        // A proof that was refused has no points, whatever its seal says.
+        // A refused proof earns no points, regardless of the points in its seal.
         guard let today, then.points > 0, let proof = try? attemptFolder.read(attempt.name),
             let seal = Seal(in: String(decoding: proof, as: UTF8.self)),
             seal.version != today.version || then.most != today.points
@@ -108,7 +108,7 @@ struct HandIns: Hashable, Sendable {
         classFolder.folder("attempts").folder(learner).folder(lab.fileName)
     }
 
-    /// Order: oldest first.
+    /// The saved attempts, oldest first.
     private var attempts: [KeptProof] {
         attemptFolder.names.compactMap { name -> KeptProof? in
             let numbers = name.split { !$0.isNumber }.compactMap { Int($0) }

@@ -4,7 +4,7 @@ import Labs
 import Session
 import Tutor
 
-/// A proof that a learner has made outside the class, and that the teacher adds to that learner's hand-ins.
+/// A proof that a learner has made outside the class. The teacher adds it to that learner's hand-ins.
 struct HomeProof: Sendable {
     let lab: LabKey
     /// The proof with the learner's name in it.

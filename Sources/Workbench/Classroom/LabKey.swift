@@ -3,14 +3,14 @@ import API
 import Drills
 import Simulation
 
-/// What names a lab in a class: its number, or the name of a course's lab, a drill or an exam's task.
+/// Identifies a lab in a class. A built-in lab has a number. A course's lab, a drill or an exam task has a name.
 enum LabKey: Hashable, Comparable, Sendable, Codable, CustomStringConvertible,
     ExpressibleByIntegerLiteral
 {
     case number(Int)
     case name(String)
 
-    /// Nil unless `word` is a number or such a name, so it is safe in a path.
+    /// Returns nil unless `word` is a number or a valid lab name, so a key is always safe to use in a path.
     init?(_ word: String) {
         let name = DrillName(word)?.description ?? (Course.isLabName(word) ? word : nil)
         guard let key = Int(word).map(Self.number) ?? name.map(Self.name) else { return nil }
@@ -42,7 +42,7 @@ enum LabKey: Hashable, Comparable, Sendable, Codable, CustomStringConvertible,
         if case .number(let number) = self { Value(count: number) } else { .string(description) }
     }
 
-    /// The name of its files and folders.
+    /// The name used for the lab's files and folders.
     var fileName: String {
         if case .number(let number) = self { padded(number, 2) } else { description }
     }

@@ -9,9 +9,8 @@ import Tutor
 
 /// The labs that a page offers, each with its chapter.
 ///
-/// `labs/chapters.txt` has a line for each chapter: its first lab, its English title and its Chinese
-/// one, with `|` between them. Without that file all labs stand in one list. Each course is a
-/// chapter, too.
+/// `labs/chapters.txt` has a line for each chapter: its first lab, its English title and its Chinese title, separated
+/// by `|`. Without that file, all labs appear in one list. Each course is also a chapter.
 struct LabMenu {
     /// What the class needs to know of a lab.
     struct Entry {
@@ -75,7 +74,7 @@ struct LabMenu {
             })
     }
 
-    /// The labs of teachers' courses.
+    /// The labs that belong to teachers' courses.
     var ofCourses: [Entry] { entries.filter { Course.isLabName($0.name) } }
 
     subscript(key: LabKey) -> Entry? { entries.first { $0.key == key } }

@@ -8,14 +8,14 @@ import Simulation
 import Tutor
 import UserFiles
 
-/// Writes a moment of a learner's session into the class's course of moments.
+/// Saves a moment (a lab made from a learner's session) in the class's course of moments.
 struct MomentMaker {
     /// Identifies a moment: the learner, the lab, and the position in an attempt.
     struct Source {
         let learner: String
-        /// Nil for the learner's own cluster.
+        /// The lab, or nil for the learner's own cluster.
         let lab: LabKey?
-        /// The index of the step that is open at the moment.
+        /// The index of the step that was open when the moment was captured.
         let step: Int
         /// If `attempt` is nil, the latest attempt is used. If `entries` is nil, all entries are used.
         let attempt: Int?
@@ -24,7 +24,7 @@ struct MomentMaker {
 
     let settings: ClassSettings
 
-    /// Creates and tests the lab, and returns its key. Blocks. `task` is an optional exercise that `check` judges.
+    /// Creates and tests the lab, and returns its key. This call blocks. `check` judges the optional exercise `task`.
     func make(of source: Source, task: String, check: String) throws(Refusal) -> LabKey {
         let lab: Lab?
         do {
@@ -86,7 +86,7 @@ struct MomentMaker {
         return .step(lab: lab.name, name: open.name)
     }
 
-    /// Returns the attempt's recording up to the last command that had finished at the moment.
+    /// Returns the attempt's recording up to the last command that had finished at the position in `source`.
     private func recording(of source: Source, at lab: Lab?) throws(Refusal) -> SessionRecording {
         let attempts = ProgressStore(
             folder: settings.path("learners/" + source.learner), formats: settings.library.formats

@@ -5,12 +5,12 @@ import Labs
 import NIOCore
 import NIOHTTP1
 
-/// Answers HTTP from a table that is read at the start, so no request can name another file.
+/// Serves files from a table that is loaded at start-up, so a request cannot reach any other file.
 final class PageFiles: ChannelInboundHandler, RemovableChannelHandler, Sendable {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundOut = HTTPServerResponsePart
 
-    /// xterm.js sets styles from its script; scripts come only from here.
+    /// Allow inline styles, which xterm.js sets from its script. Allow scripts only from this server.
     private static let policy =
         "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src data:; frame-ancestors 'none'"
 

@@ -2,19 +2,19 @@ import API
 import Labs
 import Phrases
 
-/// One of a lab's questions, put to a whole class, and the learners' answers.
+/// A lab question that the teacher asks the whole class, together with the learners' answers.
 ///
 /// **Invariants**
 /// 1. `tally` contains no names, and no text that a learner typed except short numbers.
-/// 2. While answers are taken, `tally` tells only how many there are.
+/// 2. While the poll is open, `tally` reports only the number of answers.
 struct Poll {
     /// The stage of the poll that the projector shows.
     enum Phase: String {
         /// Learners answer, and may change their minds.
         case open
-        /// The room sees the tally.
+        /// The class sees the tally.
         case closed
-        /// The room knows the right answer.
+        /// The class sees the right answer.
         case revealed
     }
 
@@ -27,7 +27,7 @@ struct Poll {
     /// The answers as they were typed, by the learner's name.
     private var votes: [String: String] = [:]
 
-    /// `card` is the deck's entry for `question`, with the answers of the projector's cluster.
+    /// `card` is the deck's entry for `question`. Its right and wrong answers come from the projector's cluster.
     init(_ question: LabQuestion, card: Value) {
         self.card = card
         key = AnswerKey(
@@ -35,9 +35,9 @@ struct Poll {
             wrong: card.list("wrong").map { ($0.array ?? []).compactMap(\.string) })
     }
 
-    /// Takes an answer in place of the learner's earlier one.
+    /// Records a learner's answer, replacing that learner's earlier answer.
     ///
-    /// - Throws: If it cannot be counted.
+    /// - Throws: If the answer cannot be counted.
     mutating func take(_ given: String, from name: String) throws(Refusal) {
         guard phase == .open else {
             throw Self.isClosed
@@ -50,7 +50,7 @@ struct Poll {
         votes[name] = given
     }
 
-    /// `Poll` of `page/messages.d.ts`, for the learner called `name`.
+    /// Returns the `Poll` message (see `page/messages.d.ts`) for the learner called `name`.
     func value(for name: String) -> Value {
         var value: Value = ["phase": .string(phase.rawValue)]
         for member in ["text", "options", "form"]
@@ -65,7 +65,7 @@ struct Poll {
         return value
     }
 
-    /// Returns a `Tally` of `page/messages.d.ts`. `present` is the number of learners who can answer.
+    /// Returns a `Tally` (see `page/messages.d.ts`). `present` is the number of learners who can answer.
     func tally(of present: Int) -> Value {
         [
             "phase": .string(phase.rawValue), "text": card["text"] ?? "",
@@ -76,7 +76,7 @@ struct Poll {
         ]
     }
 
-    /// The tally's rows: the choices, then typed answers (sorted, so the order gives no clue), then all others.
+    /// The tally's rows: choices, then typed answers (sorted, so their order reveals nothing), then all other answers.
     private var rows: [Value] {
         let groups = Dictionary(grouping: votes.values) { given in
             key.spelling(of: given)

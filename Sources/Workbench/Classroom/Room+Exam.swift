@@ -8,9 +8,9 @@ import Phrases
 import SavedWork
 import Tutor
 
-/// The class's exam: its start, its times, and what happens when they pass.
+/// Starts the class's exam, and handles its deadlines.
 extension Room {
-    /// Begins the exam that a teacher's message describes, at every seat.
+    /// Starts an exam at every seat, as described in the teacher's message.
     func setExam(_ value: Value?, by teacher: Visitor) {
         do throws(LabError) {
             let catalog = try settings.library.faultCatalog()
@@ -55,7 +55,7 @@ extension Room {
                 "Your teacher has given you more time: \(minutes) min.", "老师给你延长了 \(minutes) 分钟。"))
     }
 
-    /// Collects the work when a learner's time has run out, and lets the seats show their reports when those are due.
+    /// Collects a learner's work when that learner's time runs out. Lets the seats show the reports when they are due.
     func followExam() {
         let now = time(nil)
         let before = exchange(&examFollowedUntil, with: now)
@@ -73,7 +73,7 @@ extension Room {
         for teacher in teachers { showExam(to: teacher) }
     }
 
-    /// Writes the exam's times into the folder of each seat, whether or not its session runs.
+    /// Writes the exam's times into each seat's folder, even if that seat's session is not running.
     func rescheduleSeats() {
         guard let exam = record.exam else { return }
         for name in record.seats.map(\.name) {
@@ -91,7 +91,7 @@ extension Room {
         }
     }
 
-    /// Sends the exam to a seat's session, which knows whether the learner has begun or finished it.
+    /// Sends the exam to a seat's session. Only the session knows whether the learner has begun or finished the exam.
     func offerExam(at seat: Seat) {
         guard let exam = record.exam, seat.isRunning else { return }
         let paper = exam.paper

@@ -6,7 +6,7 @@ import NIOCore
 import PageData
 import Phrases
 
-/// The teacher's grid, the replay of one of its cells, and "give everybody this moment".
+/// Shows the teacher's grid, replays a cell of the grid, and implements "give everybody this moment".
 extension Room {
     /// Sends each teacher the grid of the chosen lab, if it has changed.
     func showGrids() {
@@ -48,10 +48,10 @@ extension Room {
         }
     }
 
-    /// Makes an exercise of the moment that `request` names, and opens it for all.
+    /// Turns the moment that `request` names into a lab, and opens that lab for all learners.
     ///
-    /// With `{name, lab, attempt, entries, step}` it is a replayed command; with `{name}`, where that learner is now.
-    /// `{task, check}` say what to do, in place of the step that is open there.
+    /// `{name, lab, attempt, entries, step}` selects a replayed command. `{name}` alone selects that learner's current
+    /// position. `{task, check}` define an exercise that replaces the open step.
     func giveMoment(_ request: Value?, by teacher: Visitor) {
         guard let seat = record[request["name"].string ?? ""] else {
             return teacher.tell(Phrase("There is no such learner.", "没有这位学员。"))

@@ -55,7 +55,7 @@ extension Room {
 
     /// Judges the exams that have ended, takes each seat's best proofs, and then calls `done`.
     ///
-    /// It needs no running session, so it also gets the points of a learner who is away.
+    /// This method needs no running session, so it also collects the points of learners who are away.
     func collect(then done: @escaping () -> Void = {}) {
         let now = time(nil)
         let due = record.seats.map(\.name).filter {
@@ -92,7 +92,7 @@ extension Room {
         showClosedLabs(to: teachers + seats.values.flatMap(\.visitors))
     }
 
-    /// Also takes the work that was done while the hand-ins were closed.
+    /// Reopens the hand-ins of `lab`, and collects the work that was done while they were closed.
     func openHandIns(of lab: LabKey) {
         record.closedLabs?.removeAll { $0.lab == lab }
         showClosedLabs(to: teachers + seats.values.flatMap(\.visitors))

@@ -6,11 +6,12 @@ import NIOCore
 import PageData
 import Phrases
 
-/// The lab on a class's projector, and its polls. None of it is saved: after a restart the projector asks again.
+/// The lab on a class's projector, and its polls. This state is not saved: after a restart, the projector requests the
+/// lab again.
 struct Presentation {
-    /// The deck, with the teacher's `Order` of `page/messages.d.ts` as its member `order`.
+    /// The deck. Its member `order` holds the teacher's `Order` (see `page/messages.d.ts`).
     var deck: Value
-    /// One for each question of the lab.
+    /// One poll for each question of the lab.
     var polls: [Poll]
     /// The index of the question that the projector shows.
     var asked: Int?
@@ -18,7 +19,7 @@ struct Presentation {
     var poll: Poll? { asked.map { polls[$0] } }
 }
 
-/// The projector's page shows a lab's demonstration, and tells the room when it has come to a question.
+/// The projector's page shows a lab's demonstration, and notifies the room when the demonstration reaches a question.
 extension Room {
     /// Adds a page that has sent the teacher's key. `order` is the page's last request for a deck, if any.
     func addProjector(_ visitor: Visitor, order: Value?) {
@@ -33,7 +34,7 @@ extension Room {
         if projectors.isEmpty { ask(nil) }
     }
 
-    /// Puts the lab of `order` on the projectors, without any answers so far.
+    /// Shows on the projectors the lab that `order` names. The lab's polls start without answers.
     func present(_ order: Value?, by sender: Visitor) {
         guard let order, let lab = LabKey(order["lab"]).flatMap({ menu[$0] }) else {
             return sender.tell(Self.noSuchLab)
@@ -104,7 +105,7 @@ extension Room {
         for visitor in seat.visitors where !visitor.isTeacher { visitor.send(.poll, value) }
     }
 
-    /// Sends the tally to each page of the teacher's that does not have it yet.
+    /// Sends the tally to each teacher page that does not have it yet.
     func showSpread() {
         let tally =
             presentation?.poll?.tally(of: seats.values.count(where: \.hasLearner)) ?? .null

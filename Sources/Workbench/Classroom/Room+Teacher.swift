@@ -93,7 +93,7 @@ extension Room {
         showWithheldSolutions(to: teachers)
     }
 
-    /// Sends, for each of the teacher's own labs, whether learners may see its solutions.
+    /// Tells `visitors`, for each of the teacher's own labs, whether learners may see its solution.
     func showWithheldSolutions(to visitors: [Visitor]) {
         let shown = shownSolutions.labs
         let labs = menu.ofCourses.map { entry -> Value in

@@ -7,16 +7,16 @@ import Phrases
 import NIOCore
 import Encoding
 
-/// The class: its seats, and who may come in. `Room+Teacher.swift` has what the teacher can do.
+/// Manages the seats of a class, and decides who may join. The teacher's actions are in `Room+Teacher.swift`.
 ///
 /// **Invariants**
-/// 1. A connection becomes a learner's, the teacher's or a projector's by one message, and stays so.
-/// 2. A learner's messages go to that learner's seat; none of them can name another.
+/// 1. One message identifies a connection as a learner, the teacher or a projector. That role never changes.
+/// 2. A learner's messages go to that learner's seat. No message can name another seat.
 /// 3. The teacher can watch a seat but cannot type into it.
-/// 4. Every change of `record` is saved before a browser learns of it, so the process may be
-///    killed at any moment. If that fails, the teacher is told, and `retrySaving` tries again.
+/// 4. Every change to `record` is saved before a browser is told about it, so the process may be
+///    killed at any moment. If saving fails, the teacher is told, and `retrySaving` tries again.
 final class Room {
-    /// The only seat, with `--page` or `kubarium web`. A browser opens it with the teacher's key.
+    /// The single seat that is used with `--page` or `kubarium web`. A browser opens it with the teacher's key.
     var ownSeat: Seat?
     /// The number of open connections, by client address.
     var connections: [String: Int] = [:]
@@ -31,15 +31,15 @@ final class Room {
     var presentation: Presentation?
     /// The teacher's request for a deck, while the projectors are waiting for that deck.
     var wantedOrder: Value?
-    /// The table that the teachers have got last.
+    /// The table that was last sent to the teachers.
     var table: Value = []
     var isGrading = false
     var isJudging = false
     var isReplaying = false
-    /// Judges exams and uploaded proofs, one at a time, so that the class has the other processors.
+    /// Judges exams and uploaded proofs one at a time, which leaves the other processors free for the class.
     let background = DispatchQueue(label: "judge")
-    /// The time of the last retry by `retrySaving`, and the time up to which the exam's deadlines
-    /// have been handled. Unit: seconds since 1970.
+    /// When `retrySaving` last tried to save, and the time up to which the exam's deadlines have
+    /// been handled. Both are in seconds since 1970.
     private var lastRetry = 0
     var examFollowedUntil = time(nil)
     let folder: ClassFolder?
@@ -48,7 +48,7 @@ final class Room {
     private var login = ClassLogin()
     /// Why the last save failed.
     private var unsaved: Refusal?
-    /// The learners to whose folders the exam's times could not be written.
+    /// The learners for whom saving the exam's times failed.
     var unscheduled: Set<String> = []
 
     /// Without `folder` nothing is saved.
@@ -204,7 +204,7 @@ final class Room {
         }
     }
 
-    /// Throws if the class is full. Only active seats count, because the limit protects this machine.
+    /// Throws if the class is full. The limit protects this machine's resources, so it applies only to active seats.
     private func checkRoom(for name: String) throws(Refusal) {
         let others = seats.values.count { $0.name != name && ($0.isRunning || $0.hasLearner) }
         guard others < settings.limits.learners else {
@@ -217,7 +217,7 @@ final class Room {
 
     // MARK: - Seats
 
-    /// False for `--page`, whose session has started this server.
+    /// Whether the server starts sessions. False for `--page`, where the session started the server.
     private var startsSessions: Bool { ownSeat == nil || settings.ownState != nil }
 
     /// The seat of a learner in `record`. Its session starts only when the learner connects.
@@ -248,7 +248,7 @@ final class Room {
     func open(_ lab: LabKey, at seat: Seat, isForAll: Bool = false) {
         guard seat.isRunning else { return seat.hasLearner ? start(seat) : () }
         seat.write(FromPage.lab.message(lab.value, ["isForAll": .bool(isForAll)]))
-        // A session that is in this lab already may have no new place to report.
+        // Record the current place again, because a session that is already in this lab might not report it.
         if let place = record[seat.name]?.place { record.note(place, of: seat.name) }
     }
 
@@ -261,7 +261,7 @@ final class Room {
 
     // MARK: - Saving
 
-    /// Tries again to write all that could not be saved, and passes on what the collector has for the teacher.
+    /// Retries all failed saves, and forwards the collector's messages to the teacher.
     private func retrySaving() {
         // The absolute distance keeps the retries running after the clock is set back.
         if abs(time(nil) - lastRetry) >= Defaults.retrySeconds {

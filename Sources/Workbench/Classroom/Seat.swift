@@ -8,7 +8,7 @@ import Phrases
 /// One learner's seat: the session's process, its output, and the browsers that display it.
 final class Seat {
     let name: String
-    /// Called with each place that the session reports, and with each of its `proof` and `stumble` messages.
+    /// Callbacks for the session's position in its lab, and for its `proof` and `stumble` messages.
     var onPlace: (SeatRecord.Place?) -> Void = { _ in }
     var onProof: (Value) -> Void = { _ in }
     var onStumble: (Value) -> Void = { _ in }
@@ -21,10 +21,10 @@ final class Seat {
     private var memory = SeatMemory()
     private var screen = ScreenMemory()
     private var unread: [UInt8] = []
-    /// How much output has arrived since the last tick. Unit: bytes.
+    /// How many bytes of output have arrived since the last tick.
     private var printed = 0
     private var stepBegan = ContinuousClock.now
-    /// The failed commands of the open step.
+    /// The number of failed commands in the open step.
     private var failures = 0
 
     init(_ name: String, _ settings: ClassSettings, on loop: any EventLoop) {
@@ -40,7 +40,7 @@ final class Seat {
 
     // MARK: - The process
 
-    /// Starts a session, unless one runs.
+    /// Starts a session, unless one is already running.
     func start(lab: LabKey?, seedWord: String?) {
         guard process == nil else { return }
         do {
@@ -67,7 +67,7 @@ final class Seat {
         guard let process = process.take() else { return }
         process.end()
         link.take()?.close()
-        // Leaves a full-screen program's screen first.
+        // First leave the alternate screen, which a full-screen program may have been using.
         let lines = [reason, Phrase("Press Enter to start again.", "按回车重新开始。")].map {
             "## \($0.text(in: settings.language))\r\n"
         }
@@ -77,7 +77,7 @@ final class Seat {
         showOnlyTerminal(expecting: "line")
     }
 
-    /// Describes the terminals while no session does so.
+    /// Sends the pages a `terminals` message on behalf of a session that is not running.
     private func showOnlyTerminal(expecting input: String) {
         let terminal: Value = [
             "name": "", "prompt": input == "line" ? "" : .null, "expects": .string(input),
@@ -127,7 +127,7 @@ final class Seat {
         } else if message["isReply"] != true {
             memory.add(message, line: line)
         }
-        // A completion repeats a line that the learner has not entered, and that line may hold a password.
+        // Hide completions from teachers, because a completion contains the unfinished line, which may hold a password.
         let isPrivate = ToPage(of: message) == .completion
         for visitor in visitors where !(isPrivate && visitor.isTeacher) { visitor.send(line: line) }
     }
@@ -187,7 +187,7 @@ final class Seat {
 
     func write(_ message: Value) { link?.write(JSONWriter.text(message) + "\n") }
 
-    /// What the teacher's table shows of the work on the open step.
+    /// The learner's activity on the open step, as shown in the teacher's table.
     var activity: Value {
         let task = memory.latest(.task)
         let typed = memory.latest(.typed)

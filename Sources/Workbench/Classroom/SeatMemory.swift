@@ -1,9 +1,9 @@
 import API
 import PageData
 
-/// The messages that a browser needs to show a session that began before it connected.
+/// The messages that a browser needs if it connects after the session has begun.
 struct SeatMemory {
-    /// The last value of each type of message that is not a part of the picture.
+    /// The last value of each message type, except for the types that make up the picture.
     private var values: Value = [:]
     private var parts: [(type: String, at: Int, line: String)] = []
     private var size = 0
@@ -25,7 +25,7 @@ struct SeatMemory {
         parts.append((type, at, line))
         size += line.utf8.count
         guard size > Defaults.pictureBytes else { return }
-        // Drop the oldest output. Drop every second scene, so the rest still span the whole session.
+        // Drop the oldest output. Drop every other scene, so that the remaining scenes still span the whole session.
         var counts: [String: Int] = [:]
         var printed: Int = 0
         parts = parts.reversed().filter {

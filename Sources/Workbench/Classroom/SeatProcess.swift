@@ -8,7 +8,7 @@ import Platform
 struct SeatProcess {
     let child: ChildProcess
 
-    /// The session goes on where the learner was. With `lab` it then opens that lab.
+    /// The session resumes where the learner stopped. If `lab` is given, the session then opens that lab.
     init(name: String, lab: LabKey?, seedWord: String?, _ settings: ClassSettings) throws(Refusal) {
         let environment = [
             "LANG": "C.UTF-8", "HOME": "/root",
@@ -30,7 +30,7 @@ struct SeatProcess {
         self.child = child
     }
 
-    /// Its processor time and its resident memory.
+    /// The process's processor time and resident memory.
     var usage: (seconds: Double, megabytes: Int) {
         let report = ProcessReport(of: child.id)
         return (report.processorSeconds, report.residentBytes / 1_000_000)

@@ -17,7 +17,7 @@ struct StepGrid {
         let kind: String
         let text: String
 
-        /// Errors that differ only in generated names, numbers and addresses are the same error.
+        /// The text for grouping mistakes. It masks an error's generated names, numbers and addresses.
         var gist: String {
             guard kind == Tutor.Stumble.Kind.error.rawValue else { return text }
             return text.split(separator: " ").map { $0.contains(where: \.isNumber) ? "…" : $0 }
@@ -33,9 +33,9 @@ struct StepGrid {
     private var books: [String: ProgressBook] = [:]
     private var stumbles: [String: [Stumble]] = [:]
 
-    /// The most different mistakes that are kept for one learner in one step.
+    /// The maximum number of distinct mistakes to keep for one learner in one step.
     private static let mostInStep = 10
-    /// The most groups of mistakes that are listed for one lab.
+    /// The maximum number of mistake groups to list for one lab.
     private static let mostGroups = 50
 
     init(classFolder: String) { folder = PrivateFolder(classFolder) }
@@ -43,7 +43,7 @@ struct StepGrid {
     /// Discards the learner's cached progress, so that the file is read again.
     mutating func forgetProgress(of learner: String) { books[learner] = nil }
 
-    /// Takes a `stumble` message of `PageFeed`.
+    /// Records a `stumble` message from `PageFeed`.
     mutating func note(stumble message: Value, of learner: String) {
         guard let lab = LabKey(message["lab"]), let step = message["step"].int else { return }
         let new = Stumble(
@@ -61,8 +61,8 @@ struct StepGrid {
             Array(encoder.encode(all + [new])), to: learner + ".json")
     }
 
-    /// `{lab, steps, rows: [{name, cells: [{standing, stumbles}]}], groups: [{step, kind, text, learners}]}`.
-    /// The groups that most learners are in come first.
+    /// Returns `{lab, steps, rows: [{name, cells: [{standing, stumbles}]}], groups: [{step, kind, text, learners}]}`.
+    /// The groups with the most learners come first.
     mutating func value(of lab: LabMenu.Entry, seats: [SeatRecord]) -> Value {
         var groups: [(first: Stumble, learners: [String])] = []
         var places: [String: Int] = [:]

@@ -3,10 +3,10 @@ import Labs
 
 /// xterm.js, which draws the page's terminal: version 3.8 (Debian 12) or 5.3 (Debian 13).
 ///
-/// In Debian 12 the bundle of libjs-xterm is empty, so the script is made from the CommonJS modules
-/// of node-xterm, which needs no Node.js. Version 5.3 is a single such module.
+/// In Debian 12, the package libjs-xterm has an empty bundle, so the script is built from the CommonJS modules of
+/// node-xterm. This does not require Node.js. Version 5.3 is a single CommonJS module.
 struct TerminalLibrary {
-    /// Where a copy may lie.
+    /// A location where xterm.js may be installed.
     struct Place {
         let modules: String
         let style: String
@@ -20,7 +20,7 @@ struct TerminalLibrary {
         }
     }
 
-    /// A table of the modules, which `page/shared/xterm-loader.js` loads.
+    /// A script that defines a table of the modules. `page/shared/xterm-loader.js` loads them from that table.
     let script: String
     let style: String
 

@@ -8,13 +8,13 @@ import Phrases
 final class Visitor: ChannelInboundHandler {
     typealias InboundIn = WebSocketFrame
 
-    /// The seat that it shows.
+    /// The seat that this browser shows.
     var seat: Seat?
     var isTeacher = false
     var isProjector = false
-    /// The tally of a poll as it was sent last.
+    /// The poll tally that was last sent to this browser.
     var tally: Value?
-    /// The lab whose grid a teacher looks at, and the grid as it was sent last.
+    /// The lab whose grid a teacher is viewing, and the grid that was last sent.
     var gridLab: LabKey?
     var grid = Value.null
     var paste = Paste()
@@ -38,7 +38,7 @@ final class Visitor: ChannelInboundHandler {
     func tell(_ text: Phrase) { send(.notice, .string(text.text(in: room.settings.language))) }
     func send(line: String) { write(.text, ByteBuffer(string: line)) }
 
-    /// Sends `reason`, and closes the connection. With `isReplaced`, the page does not offer to rejoin.
+    /// Sends `reason`, and closes the connection. If `isReplaced` is true, the page does not offer to rejoin.
     func refuse(_ reason: Phrase, isReplaced: Bool = false) {
         send(isReplaced ? .replaced : .refused, .string(reason.text(in: room.settings.language)))
         isRefused = true
@@ -47,7 +47,7 @@ final class Visitor: ChannelInboundHandler {
     }
 
     private func write(_ opcode: WebSocketOpcode, _ data: ByteBuffer) {
-        // A browser that has fallen behind connects again and gets the present state.
+        // Disconnect a browser that has fallen behind. It reconnects and receives the current state.
         guard channel.isWritable else { return channel.close(promise: nil) }
         channel.writeAndFlush(WebSocketFrame(fin: true, opcode: opcode, data: data), promise: nil)
     }

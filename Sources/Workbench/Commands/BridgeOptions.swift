@@ -2,7 +2,7 @@ import ArgumentParser
 package import Cluster
 import Foundation
 
-/// The option that lets the learner's own tools into a session's cluster.
+/// The option that lets the learner's own tools connect to a session's cluster.
 struct BridgeOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
@@ -20,7 +20,7 @@ struct BridgeOptions: ParsableArguments {
         _ = try ServerProgram.require()
     }
 
-    /// Nil without the option.
+    /// Opens the bridge. Returns nil if the option was not given.
     func open() throws(Failure) -> OpenBridge? {
         guard let kubeconfig else { return nil }
         return try ServerProgram.require().openBridge(kubeconfig: kubeconfig)

@@ -10,7 +10,7 @@ final class CastFile {
     static let rows = 30
 
     private var lines: [String] = []
-    /// The time since the start of the recording. Unit: seconds.
+    /// The time since the start of the recording, in seconds.
     var time = 0.0
 
     init(title: String) {
@@ -24,7 +24,7 @@ final class CastFile {
     /// Records `text` as output at the current `time`.
     func show(_ text: String) {
         let milliseconds = Int64((time * 1000).rounded())
-        // Add carriage returns, because a player has no terminal driver that would add them.
+        // Add carriage returns, because a player, unlike a terminal driver, does not add them.
         let output = text.replacing("\n", with: "\r\n")
         let moment = String(format: "%d.%03d", milliseconds / 1000, milliseconds % 1000)
         let string = String(decoding: JSONWriter.compact(.string(output)), as: UTF8.self)

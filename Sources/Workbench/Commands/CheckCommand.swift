@@ -45,7 +45,7 @@ struct CheckCommand: ParsableCommand {
     var seed: UInt64?
     @OptionGroup var language: LanguageOptions
 
-    /// One of the files, and what is wrong with it.
+    /// One checked file, and its problems.
     private struct Report {
         let path: String
         var summary = ""
@@ -175,7 +175,7 @@ extension CheckCommand {
         } catch { throw Failure(error.description, code: 1) }
     }
 
-    /// Returns what went wrong.
+    /// Saves `work`, and returns any problems.
     private func save(_ work: CheckResult.Homework, of route: Route) -> [String] {
         guard let homework else { return [] }
         try? FileManager.default.createDirectory(

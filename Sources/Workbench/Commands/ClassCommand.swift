@@ -40,16 +40,16 @@ package struct ClassCommand: ParsableCommand {
 
     package func run() throws { try ServerProgram.require().teach(self) }
 
-    /// The folder of the class, outside any course, because a course is given to learners.
+    /// Returns the folder of the class. The folder must be outside any course, because learners get copies of courses.
     ///
-    /// A class that lies inside a course is moved beside that course, where the same command finds it later.
+    /// A class folder inside a course is moved next to that course, where later runs of this command find it.
     ///
-    /// - Throws: A sentence if `--folder` asks for a new class inside a course, or if a class cannot be moved out.
+    /// - Throws: If `--folder` asks for a new class inside a course, or if a class cannot be moved out.
     package func folderOutsideCourse() throws(Failure) -> String {
         let wanted = folder ?? Self.defaultFolder
         let path = RealFile(wanted).absolutePath
         guard let course = Course.root(around: path) else { return wanted }
-        // spring/monday/kubarium-class becomes spring-monday-class.
+        // For example, `spring/monday/kubarium-class` becomes `spring-monday-class`.
         let names = path.dropFirst(course.count).split(separator: "/").map {
             $0 == Self.defaultFolder ? "class" : String($0)
         }

@@ -2,7 +2,7 @@ import ArgumentParser
 import Labs
 
 extension CompletionKind {
-    /// The numbers of the installed labs, and those of added courses.
+    /// The numbers of the installed labs, and `COURSE/NUMBER` for each lab of an added course.
     static var labs: Self { ofLibrary { $0.labels } }
     /// The names of the profiles that come with the labs.
     static var profiles: Self { ofLibrary { $0.profileNames } }
@@ -10,7 +10,7 @@ extension CompletionKind {
     private static func ofLibrary(_ words: @escaping @Sendable (LabLibrary) -> [String]) -> Self {
         .custom { _, _, _ in
             let library = try? LanguageOptions.parse([]).library()
-            // Drop names with special characters: bash expands candidates, and course authors choose the names.
+            // Drop names with special characters, because course authors choose the names and bash would expand them.
             return (library.map(words) ?? []).filter {
                 $0.allSatisfy { $0.isLetter || $0.isNumber || "-_./".contains($0) }
             }
@@ -18,8 +18,8 @@ extension CompletionKind {
     }
 }
 
-/// What ArgumentParser's script for bash lacks: the options of the default command, and the names of
-/// files where no lab or profile fits.
+/// Adds two completions to ArgumentParser's bash script: the default command's options, and file
+/// names when no lab or profile matches.
 enum BashCompletion {
     /// Appends the supplement to `message` if `message` is the completion script for bash.
     static func supplemented(_ message: String) -> String {

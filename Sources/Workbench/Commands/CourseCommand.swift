@@ -12,7 +12,7 @@ import Tutor
 import UserFiles
 import REPL
 
-/// `kubarium course`: a teacher's own labs, beside ours.
+/// `kubarium course`: manages a teacher's own labs, which appear next to the built-in labs.
 struct CourseCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "course", abstract: "Make, add, hand out, list or remove courses.",
@@ -165,8 +165,8 @@ struct CourseCommand: ParsableCommand {
                 ?? ProgressBook()
         }
 
-        /// Throws if the update has errors, or if the user declines to lose points. The user is
-        /// asked only at a terminal.
+        /// Throws if the update has errors, or if the user does not accept a loss of points. Asks the user only if
+        /// there is a terminal.
         private func approve(_ update: CourseUpdate, of course: String) throws(LabError) {
             let texts = language.texts
             for fault in update.faults { StandardError.write("kubarium: \(fault)\n") }

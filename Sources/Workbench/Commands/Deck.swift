@@ -12,10 +12,10 @@ import Tutor
 
 /// A whole lab as the presenter's page shows it: `Deck` in `page/messages.d.ts`.
 ///
-/// The lab is played once. The page cuts the cues into slides, so a presenter moves both ways without a cluster.
+/// The lab is played once. The page splits the cues into slides, so going forward and back needs no cluster.
 @MainActor
 struct Deck {
-    /// The differences between the lab's expectations and what happened during the play.
+    /// The differences between the lab's expectations and the results of playing the lab.
     private(set) var findings: [Finding] = []
     private let lab: Lab
     private let texts: Texts
@@ -90,7 +90,7 @@ struct Deck {
         add("task", text: open.task)
     }
 
-    /// Judges the question that stands before the open step, if it is of this kind.
+    /// Judges the question that precedes the open step, if that question is of the given `kind`.
     private mutating func answerQuestion(_ kind: LabQuestion.Kind) {
         guard let question, question.kind == kind else { return }
         let key = AnswerKey(question, in: demoRun.console)
@@ -143,7 +143,7 @@ struct Deck {
             ])
     }
 
-    /// Draws the first scene that the lab names, as the cluster is now.
+    /// Draws the lab's first scene for the title slide, using the cluster's current state.
     private mutating func takeCover() {
         let place = lab.steps.firstIndex { $0.scene != nil } ?? 0
         cover = PageFeed.scene(of: lab, at: place, in: demoRun.labSession.session, texts.language)

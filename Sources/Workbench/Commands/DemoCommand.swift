@@ -151,7 +151,7 @@ struct DemoCommand: ParsableCommand {
         }
     }
 
-    /// Side by side if the lab has several terminals and the window has room for them.
+    /// Returns a split screen if the lab has several terminals that fit the window. Otherwise returns a scrolling one.
     private static func screen(for lab: Lab, _ texts: Texts) -> any DemoScreen {
         let terminals = DemoScript(lab).terminals
         let variables = ProcessInfo.processInfo.environment

@@ -17,7 +17,7 @@ struct DemoRun {
     private let lab: Lab
     private let frontend: TerminalFrontend
 
-    /// `link` leads to the page that shows a detour.
+    /// `link` connects to the page that shows the cluster while the teacher types at a prompt.
     init(_ lab: Lab, _ workbench: LabWorkbench, link: PageLink? = nil) throws {
         frontend = TerminalFrontend(link: link)
         frontend.isHidden = true
@@ -53,7 +53,7 @@ struct DemoRun {
             .filter { !$0.lines.isEmpty }
     }
 
-    /// Plays `items`, and keeps nothing of what they show.
+    /// Plays `items`, and discards their output.
     func play(_ items: some Sequence<DemoScript.Item>) {
         for item in items {
             switch item.action {

@@ -3,16 +3,16 @@ import Authoring
 import Foundation
 import Labs
 
-/// Where a demonstration is seen.
+/// A screen that displays a demonstration.
 protocol DemoScreen: AnyObject {
     /// Shows `text` in a terminal. `text` includes its own newlines.
     func write(_ text: String, to terminal: String)
     /// Shows a message from Kubarium. A split screen shows the message in the pane of `terminal`.
     func say(_ text: String, near terminal: String)
     func showPause(_ isPaused: Bool)
-    /// Says that a step is over, until `showPause(false)`.
+    /// Shows that a step has ended. The notice stays until `showPause(false)` is called.
     func showWait()
-    /// Clears the screen after the demonstration has gone back.
+    /// Clears the screen after the demonstration has been rewound.
     func clear()
     /// `suspend` releases the screen for other output, and `resume` takes the screen back.
     func suspend()
@@ -32,7 +32,7 @@ final class ScrollingScreen: DemoScreen {
     private let canErase: Bool
     private var terminal = ""
     private var isAtLineStart = true
-    /// Whether the screen says that the demonstration pauses or waits.
+    /// Whether the screen shows the marker for a pause or a wait.
     private var hasMark = false
     private let output: (String) -> Void
     /// How wide the window is.
@@ -102,7 +102,7 @@ final class ScrollingScreen: DemoScreen {
     }
 }
 
-/// Several terminals side by side; only rows that have changed are drawn.
+/// A screen that shows several terminals side by side. It redraws only the rows that have changed.
 final class SplitScreen: DemoScreen {
     private let texts: Texts
     private var grid: PaneGrid

@@ -15,7 +15,7 @@ final class DemoStage {
     private let workbench: LabWorkbench
     private let script: DemoScript
     private let screen: any DemoScreen
-    /// Nil for a recording, which nobody watches.
+    /// The keyboard. Nil when the demonstration is recorded unattended.
     private let keyboard: RawKeyboard?
     private var player: DemoPlayer
     private var demoRun: DemoRun
@@ -40,7 +40,7 @@ final class DemoStage {
 
     private var now: Duration { clock.now - start }
 
-    /// Plays until the end; gives the exit code.
+    /// Plays the demonstration to its end, and returns the exit code.
     func run() -> Int32 {
         guard let keyboard else { return code }
         keyboard.begin()
@@ -120,7 +120,7 @@ final class DemoStage {
         screen.write("\n" + text, to: command.prompt.terminal)
     }
 
-    /// What programs in the background have printed meanwhile, in the terminals where they run.
+    /// Shows the new output of background programs, each in the terminal where it runs.
     private func showBackground() {
         for (terminal, lines) in demoRun.takeBackground() {
             screen.write(lines.map { $0 + "\n" }.joined(), to: terminal)

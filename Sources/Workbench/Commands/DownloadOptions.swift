@@ -3,7 +3,7 @@ import Downloads
 import REPL
 import UserFiles
 
-/// Where real files come from for the addresses that a learner types.
+/// The options that choose where real files come from when a learner requests a URL.
 struct DownloadOptions: ParsableArguments {
     @Flag(
         help:
@@ -17,7 +17,7 @@ struct DownloadOptions: ParsableArguments {
             valueName: "dir"), completion: .directory)
     var mirror: String?
 
-    /// - Throws: If the mirror is no folder.
+    /// - Throws: If the mirror is not a folder.
     func source(state: StateOptions) throws(Failure) -> RealFileSource {
         let folder = mirror.flatMap { SafeFolder(path: $0) }
         if let mirror, folder == nil {

@@ -81,7 +81,7 @@ struct DrillCommand: ParsableCommand {
     }
 }
 
-/// `kubarium exam`: drills against the clock.
+/// `kubarium exam`: drills with a time limit.
 struct ExamCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "exam", abstract: "Solve several drills against the clock, without hints.",
@@ -156,7 +156,7 @@ struct ExamCommand: ParsableCommand {
 }
 
 extension StateOptions {
-    /// The time of day. Unit: seconds since 1970.
+    /// The current time, in seconds since 1970.
     static func now() -> Int { time(nil) }
 
     func drillChooser(_ library: LabLibrary) -> DrillChooser {

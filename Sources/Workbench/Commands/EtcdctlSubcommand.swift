@@ -1,6 +1,6 @@
 package import ArgumentParser
 
-/// `kubarium etcdctl`: etcdctl 3.6 against any etcd: a real one, or one that `serve` serves.
+/// `kubarium etcdctl`: runs etcdctl 3.6 against a real etcd, or against the etcd of `kubarium serve`.
 package struct EtcdctlSubcommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "etcdctl", abstract: "Run etcdctl against a real etcd or that of `serve`.")

@@ -1,6 +1,6 @@
 package import ArgumentParser
 
-/// `kubarium etcdutl`: what can be done with snapshots and with the directories of `--data-dir`.
+/// `kubarium etcdutl`: operates on etcd snapshots and on `--data-dir` directories.
 package struct EtcdutlSubcommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "etcdutl",

@@ -3,7 +3,7 @@ import Foundation
 import Labs
 import UserFiles
 
-/// A course in a git repository, which this machine's git fetches.
+/// A course in a git repository, fetched with the locally installed git.
 struct GitSource {
     private let url: String
 

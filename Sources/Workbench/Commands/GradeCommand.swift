@@ -144,7 +144,7 @@ struct GradeCommand: ParsableCommand {
         if !report.hasPassed { throw ExitCode(1) }
     }
 
-    /// Finds the learners and seeds of `handIns`, and judges them. `accepted` are the arguments of `--accept`.
+    /// Finds the learners and seeds of `handIns`, and judges the hand-ins. `accepted` has the arguments of `--accept`.
     static func grade(
         _ handIns: HandInCollection, labs: [Lab], accepting accepted: [String],
         roster: Roster? = nil,
@@ -204,7 +204,7 @@ struct GradeCommand: ParsableCommand {
         var names: Set<String> = []
         guard choice.labs.count != 1 || !choice.exams.isEmpty else { return (choice.labs, []) }
         let (labs, faults) = library.allLabs()
-        // Skip errors in a course's labs, which the report shows in the rows of the affected files.
+        // Do not print errors in a course's labs, because the report shows them in the affected files' rows.
         for fault in faults where fault.number != nil {
             StandardError.write("kubarium: \(fault.error)\n")
         }
@@ -244,7 +244,7 @@ struct GradeCommand: ParsableCommand {
         String(path.trimmingPrefix(folder.droppingSuffix("/") + "/"))
     }
 
-    /// The learners who have a folder without a file.
+    /// The learners whose folder contains no file.
     private var emptyFolders: [String] {
         let manager = FileManager.default
         return ((try? manager.contentsOfDirectory(atPath: folder)) ?? []).filter {
@@ -258,7 +258,7 @@ struct GradeCommand: ParsableCommand {
     private struct Worksheet {
         let table: TeachersTable
         let copyPath: String
-        /// Whether the UTF-8 copy needs a byte-order mark, so that Excel detects its encoding.
+        /// Whether the UTF-8 copy needs a byte-order mark for Excel to detect the encoding.
         let needsMark: Bool
     }
 

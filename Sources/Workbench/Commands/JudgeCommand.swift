@@ -14,7 +14,7 @@ import SavedWork
 import Session
 import Tutor
 
-/// `kubarium judge`: answers one `JudgeRequest` of a class's server.
+/// `kubarium judge`: answers one `JudgeRequest` from a class's server.
 struct JudgeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(commandName: "judge", shouldDisplay: false)
 
@@ -39,7 +39,7 @@ struct JudgeCommand: ParsableCommand {
         try FileHandle.standardOutput.write(contentsOf: JSONEncoder().encode(reply))
     }
 
-    /// What a learner has typed may never end.
+    /// Limits processor time, because a learner's command may never finish.
     private func limitProcessorTime(replays: Int = 1) {
         OwnProcess.limitProcessorTime(seconds: UInt(replays * Judge.secondsPerFile))
     }
@@ -95,7 +95,7 @@ struct JudgeCommand: ParsableCommand {
         limitProcessorTime()
         let (library, lab) = try language.lab(name)
         let attempts = try state.requiredStore().attempts(at: lab)
-        // The newest attempt that has finished the step, or else the newest that has come to it.
+        // Choose the newest attempt that finished the step, or else the newest attempt that reached it.
         let summaries = attempts.numbers.compactMap { number in
             attempts.summary(of: number).map { (number, $0) }
         }

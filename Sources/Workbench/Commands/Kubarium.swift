@@ -29,7 +29,7 @@ package struct Kubarium: ParsableCommand {
 
     package init() {}
 
-    /// Runs the command line. Without `server`, commands that need it go to `kubarium-server`.
+    /// Runs the command line. If `server` is nil, commands that need a server are handed to `kubarium-server`.
     package static func main(server: (any ServerCommands)?) {
         ThisComputer.install(LinuxComputer())
         ServerProgram.$linked.withValue(server) { runCommandLine() }
@@ -55,7 +55,7 @@ package struct Kubarium: ParsableCommand {
             StandardError.write("kubarium: \(failure.message)\n")
             exit(withError: ExitCode(failure.code))
         } catch {
-            // Help and versions go to standard output with 0; everything else is wrong usage.
+            // Print help and version text to standard output, and exit with 0. Anything else is a usage error.
             let text = fullMessage(for: error)
             if exitCode(for: error) == .success {
                 print(BashCompletion.supplemented(text))

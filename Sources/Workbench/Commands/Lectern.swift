@@ -17,7 +17,7 @@ struct Lectern {
     let keyboard: RawKeyboard
     let showsAll: Bool
 
-    /// Serves the page until the teacher quits; gives the exit code.
+    /// Serves the page until the teacher quits, and returns the exit code.
     func run() throws -> Int32 {
         let deck = try Deck(lab, workbench, showsAll: showsAll)
         link.send(ToPage.deck.message(deck.value))
@@ -64,7 +64,7 @@ struct Lectern {
     }
 }
 
-/// A key at a demonstration's terminal. The raw values are the moves of `page/lecture/presenter.js`.
+/// A key pressed in the terminal during a demonstration. The raw values are the moves in `page/lecture/presenter.js`.
 enum DemoKey: String {
     case space, next, back, command, earlierStep, detour, quit
 

@@ -6,9 +6,9 @@ import Session
 import Tutor
 import UserFiles
 
-/// A command's output file. It replaces only a file of the same kind, which goes to the trash.
+/// A command's output file. It may replace only a file of the same `Kind`. The replaced file is moved to the trash.
 ///
-/// A device and a pipe are written to as they are.
+/// A device or a pipe is written to directly.
 struct OutputFile {
     /// What the file holds.
     enum Kind { case proof, cast, progress, page }
@@ -17,7 +17,7 @@ struct OutputFile {
     let kind: Kind
     let texts: Texts
 
-    /// How much of a file is read to tell its kind. Unit: bytes.
+    /// How many bytes of a file are read to determine its kind.
     private static let headBytes = 4096
 
     /// - Throws: If the file cannot be made, or if writing would destroy a file of another kind.
@@ -44,13 +44,13 @@ struct OutputFile {
         return TextFile.lossyText(file.contents)
     }
 
-    /// `cause` is the command, for the trash's list.
+    /// Writes `text`. `cause` names the command in the list of trashed files.
     ///
     /// - Throws: If a file of another kind is there, or if the file cannot be written.
     func write(_ text: String, cause: String) throws(Failure) {
         try checkPlace()
         do {
-            // A proof has every line that was typed, and progress holds proofs.
+            // The file is private: a proof contains every typed line, and a progress file contains proofs.
             try FileKeeper.write(
                 Array(text.utf8), toPath: path,
                 mode: [.proof, .progress].contains(kind) ? 0o600 : nil, cause: cause)

@@ -5,13 +5,13 @@ import Labs
 import PageBridge
 import Tutor
 
-/// `kubarium seat`: a learner's session, whose only keyboard and screen is a page. A class's server starts it.
+/// `kubarium seat`: a learner's session that uses a web page as its keyboard and screen. A class's server starts it.
 struct SeatCommand: ParsableCommand {
     static let configuration = CommandConfiguration(commandName: "seat", shouldDisplay: false)
 
-    /// The lab to open. Without it, the session goes on where the learner was.
+    /// The lab to open. By default, the session resumes where the learner stopped.
     @Option var lab: String?
-    /// Whether the seat is that of `kubarium web`.
+    /// Whether the seat belongs to `kubarium web`.
     @Flag var alone = false
     @OptionGroup var session: SessionOptions
     @OptionGroup var kept: KeptOptions
@@ -35,7 +35,7 @@ struct SeatCommand: ParsableCommand {
     }
 }
 
-/// `kubarium deck N`: prints a lab's slides as JSON. A class's server starts it for its projector.
+/// `kubarium deck N`: prints a lab's slides as JSON. A class's server runs this command to supply the projector.
 struct DeckCommand: ParsableCommand {
     static let configuration = CommandConfiguration(commandName: "deck", shouldDisplay: false)
 
@@ -52,7 +52,7 @@ struct DeckCommand: ParsableCommand {
     }
 }
 
-/// `kubarium picture`: the server of the page that `--page` opens. The session at the terminal starts it.
+/// `kubarium picture`: serves the page that `--page` opens. The terminal session starts this command.
 package struct PictureCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "picture", shouldDisplay: false)

@@ -6,7 +6,7 @@ import PageData
 import Phrases
 import REPL
 
-/// Writes a demonstration's deck with the presenter's page as one HTML file.
+/// Writes one HTML file that contains both the presenter's page and a demonstration's deck.
 ///
 /// Each script and the deck are embedded as Base64 `data:` URLs, so text from a lab or a pod never
 /// appears in the HTML itself.

@@ -5,12 +5,12 @@ import API
 import ArgumentParser
 import Foundation
 
-/// The live picture of a session.
+/// The options for the page that shows a live picture of a session.
 struct PageOptions: ParsableArguments {
     @Flag(help: "Also show the lesson and the scene in the browser.")
     var page = false
 
-    /// Starts the page's server, which ends with this process, and prints the address of `file`.
+    /// Starts the page's server, and prints the address of `file`. The server ends when this process does.
     func link(in language: Language, at file: String = "") throws(Failure) -> PageLink? {
         guard page else { return nil }
         guard isatty(STDIN_FILENO) == 1 else { throw Failure("--page needs a terminal") }

@@ -2,7 +2,7 @@ import ArgumentParser
 import HostTerminal
 import Session
 
-/// Which programs of the learner's computer the word `controller` may run.
+/// The options that choose which programs on the learner's computer the `controller` command may run.
 struct ProgramOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
@@ -12,7 +12,7 @@ struct ProgramOptions: ParsableArguments {
 
     /// Returns nil if no program is allowed.
     ///
-    /// - Throws: If a program is allowed that is not in `workspace`.
+    /// - Throws: If an allowed program is not in `workspace`.
     func source(in workspace: Workspace?) throws(Failure) -> ComputerPrograms? {
         if allowProgram.isEmpty { return nil }
         guard let workspace else {

@@ -2,13 +2,13 @@ import Foundation
 import Session
 import Simulation
 
-/// A progress bar for work longer than a second, shown on standard error if that is a terminal.
+/// A progress bar for work that takes longer than a second. It is shown if standard error is a terminal.
 ///
 /// The bar takes one line, and is erased at the end. It is not shown on a dumb terminal, which
 /// cannot erase a line, or with a screen reader, which would read each update aloud.
 package final class ProgressBar: Sendable {
     private struct State {
-        /// When the work began; nil while there is none.
+        /// When the work began. Nil while no work is in progress.
         var start: ContinuousClock.Instant?
         var lastLine = ""
     }
@@ -20,7 +20,7 @@ package final class ProgressBar: Sendable {
 
     private static let width = 30
 
-    /// With `write`, the bar goes there instead of to standard error.
+    /// If `write` is given, the bar is passed to `write` instead of being written to standard error.
     package init(_ name: String, write: (@Sendable (String) -> Void)? = nil) {
         self.name = name
         self.write = write ?? { StandardError.write($0) }
@@ -31,8 +31,8 @@ package final class ProgressBar: Sendable {
                 && variables["KUBARIUM_SCREEN_READER"] == nil
     }
 
-    /// Shows that `done` of `total` are done. The bar appears one second after the first call, and
-    /// disappears when `done` reaches `total`.
+    /// Shows the progress as `done` out of `total`. The bar appears one second after the first
+    /// call, and disappears when `done` reaches `total`.
     package func show(_ done: Int, of total: Int) {
         guard done < total else { return clear() }
         state.withLock { state in

@@ -8,7 +8,7 @@ import Foundation
 import Labs
 import Grading
 
-/// `kubarium progress`: what has been done, as a table or as a file to take along.
+/// `kubarium progress`: shows the learner's progress as a table, or exports it to a file.
 struct ProgressCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "progress", abstract: "Show, export, import or reset your progress.")

@@ -34,7 +34,7 @@ struct PromptCommand: ParsableCommand {
         }
     }
 
-    /// The profile that `word` names: one that comes with the labs, or else a file.
+    /// Reads the profile called `word`. If no such profile comes with the labs, `word` is read as a file path.
     private func readProfile(_ word: String) throws(Failure) -> Profile {
         let library = try? language.library()
         let names = library?.profileNames ?? []
@@ -68,7 +68,7 @@ struct PromptCommand: ParsableCommand {
 }
 
 extension LabLibrary {
-    /// What `--profile` takes besides a file.
+    /// The profile names that `--profile` accepts in place of a file.
     var profileNames: [String] {
         let files = [root, home].compactMap(\.self).flatMap {
             (try? FileManager.default.contentsOfDirectory(atPath: $0 + "/labs/profiles")) ?? []

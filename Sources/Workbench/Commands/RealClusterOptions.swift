@@ -6,17 +6,17 @@ import Labs
 import REPL
 import Session
 
-/// Somebody's real cluster, as a kubeconfig names it. Nothing is sent to it before `enter`.
+/// Access to a real cluster that a kubeconfig names. Nothing is sent to the cluster until `enter` is called.
 package protocol RealClusterAccess: Sendable {
     var server: String { get }
     var context: String { get }
-    /// Creates a namespace for the lab called `lab`. `others` are the namespaces of other runs.
+    /// Creates a namespace for the lab called `lab`. The result's `others` lists the namespaces of other runs.
     func enter(for lab: String) throws(ClusterError) -> (cluster: RealCluster, others: [String])
     /// Deletes the lab's namespace, if any, from any thread. `problem` says why the deletion failed.
     func leave() -> (cluster: RealCluster, problem: String?)?
 }
 
-/// The options that put a lab on real Kubernetes.
+/// The options for running a lab on a real Kubernetes cluster.
 struct RealClusterOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(

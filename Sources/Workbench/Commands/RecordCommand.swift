@@ -44,7 +44,7 @@ struct RecordCommand: ParsableCommand {
 
     /// Returns the unfinished recording for `--continue`, or nil without that flag.
     ///
-    /// - Throws: If a draft exists without `--continue`, or `--continue` has no usable draft.
+    /// - Throws: Without `--continue`, if a draft exists. With `--continue`, if no usable draft exists.
     private func unfinished(at paths: RecordingPaths) throws(Failure) -> SessionRecording? {
         let isThere = FileManager.default.fileExists(atPath: paths.draft)
         if isThere, !continues {
@@ -123,7 +123,7 @@ struct RecordCommand: ParsableCommand {
         return 1
     }
 
-    /// Keeps a `text` that cannot be written to `path` among the temporary files, or else prints it.
+    /// Saves `text`, which could not be written to `path`, in a temporary file. If that also fails, prints the text.
     ///
     /// - Returns: A sentence that says where the text is.
     private static func rescue(_ text: String, for path: String, _ texts: Texts) -> String {
@@ -138,7 +138,7 @@ struct RecordCommand: ParsableCommand {
         return texts.recordingIsPrinted(for: path)
     }
 
-    /// The session itself, at the prompt or from a pipe. It is saved in `draft` after each command.
+    /// Runs the session, at the prompt or from a pipe. The session is saved in `draft` after each command.
     @MainActor
     private static func typed(
         _ workbench: LabWorkbench, _ start: SessionRecording, draft: String
@@ -166,7 +166,7 @@ struct RecordCommand: ParsableCommand {
     }
 }
 
-/// Asks the teacher about mistakes at the terminal. Without a terminal, it takes the default answers and prints them.
+/// Asks the teacher about each mistake in a recording. Without a terminal, it uses and prints the default answers.
 private struct ReviewAtPrompt: MistakeReviewer {
     let isAsked: Bool
     let texts: Texts
@@ -204,11 +204,11 @@ private struct ReviewAtPrompt: MistakeReviewer {
 private struct RecordingPaths {
     private enum Target {
         case file(String)
-        /// The argument was `NAME.txt`: writes `NAME.lab.md`, and an empty `NAME.txt` that scripts expect.
+        /// The argument was `NAME.txt`. The command writes `NAME.lab.md`, and an empty `NAME.txt` that scripts expect.
         case pair(lesson: String, transcript: String)
-        /// The course's next lab, which is named after its title.
+        /// The recording becomes the course's next lab, whose name is derived from its title.
         case course(Course, folder: String)
-        /// `labs/NAME/lab.md`, for `transcripts/NAME.txt`.
+        /// The argument was `transcripts/NAME.txt`. The command writes `labs/NAME/lab.md`.
         case folder(String)
     }
 
@@ -252,7 +252,7 @@ private struct RecordingPaths {
 
     /// Makes the draft's folder.
     ///
-    /// - Throws: Unless the draft can be written there.
+    /// - Throws: If the draft cannot be written to that folder.
     func prepare(_ texts: Texts) throws(Failure) {
         try Self.makeFolder(of: draft)
         try OutputFile(path: draft, kind: .proof, texts: texts).checkPlace()

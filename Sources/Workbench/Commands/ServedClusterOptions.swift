@@ -22,11 +22,11 @@ package struct ServedClusterOptions: ParsableArguments {
     package init() {}
 
     package func validate() throws {
-        // Ranges and modes are judged with the nodes that the other options ask for.
+        // Ranges and modes are validated later, together with the nodes that the other options request.
         for text in [serviceClusterIpRange, clusterCidr] { _ = try text.map(Self.block) }
     }
 
-    /// `topology` with what was chosen.
+    /// Returns `topology` with these options applied.
     ///
     /// - Throws: If the resulting topology is not valid.
     package func applied(to topology: Topology) throws -> Topology {

@@ -1,7 +1,7 @@
 package import Cluster
 import Foundation
 
-/// The commands that only `kubarium-server` links: those with real sockets.
+/// The commands that use real sockets. Only `kubarium-server` links them.
 package protocol ServerCommands: Sendable {
     /// Serves a cluster until the process is interrupted.
     func serve(_ command: ServeCommand) throws
@@ -9,7 +9,7 @@ package protocol ServerCommands: Sendable {
     func teach(_ command: ClassCommand) throws
     /// Serves one learner's page until the process is interrupted.
     func web(_ command: WebCommand) throws
-    /// Serves the page of `--page` until the session that has started this process ends.
+    /// Serves the page for `--page`. The session that starts this process also ends it.
     func showPicture(_ command: PictureCommand) throws
     /// Runs etcdctl against a real socket.
     func etcdctl(_ command: EtcdctlSubcommand) throws
@@ -19,7 +19,7 @@ package protocol ServerCommands: Sendable {
     func externalStore(_ options: StoreOptions) throws(Failure) -> ExternalStore?
     /// Listens for a session's clients, and adds their credentials to the file `kubeconfig`.
     func openBridge(kubeconfig: String) throws(Failure) -> OpenBridge
-    /// Reads the file `kubeconfig`, and sends nothing yet.
+    /// Reads the file `kubeconfig`, but does not contact the cluster yet.
     func realCluster(kubeconfig: String, context: String?) throws(Failure) -> any RealClusterAccess
 }
 
@@ -28,11 +28,11 @@ package protocol ServerCommands: Sendable {
 /// Both programs accept the same command line. `kubarium` is built without NIO, gRPC and TLS, which
 /// a prompt does not need and which take long to compile.
 enum ServerProgram {
-    /// Set in `kubarium-server`.
+    /// The server commands. This value is set only in `kubarium-server`.
     @TaskLocal static var linked: (any ServerCommands)?
 
     private static let name = "kubarium-server"
-    /// Names a program to start instead; `make run` names one that builds it first.
+    /// The environment variable that overrides the program's path. `make run` uses it to build the server first.
     private static let variable = "KUBARIUM_SERVER"
 
     private static var own: URL {
@@ -40,7 +40,7 @@ enum ServerProgram {
             .resolvingSymlinksInPath()
     }
 
-    /// The program that has the commands.
+    /// The path of the program that implements the server commands.
     static var path: String {
         let named = ProcessInfo.processInfo.environment[variable].flatMap { $0.isEmpty ? nil : $0 }
         return linked != nil
@@ -57,7 +57,7 @@ enum ServerProgram {
         if let linked { return linked }
         let path = path
         var reason = "it is a copy of kubarium"
-        // A program that started itself would never end.
+        // Prevent the program from restarting itself in an endless loop.
         if URL(fileURLWithPath: path).resolvingSymlinksInPath() != own {
             unsetenv(variable)
             fflush(nil)

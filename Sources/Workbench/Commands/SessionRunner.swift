@@ -19,16 +19,16 @@ import UserFiles
 
 /// Opens a session and lets a person, or a pipe, type into it.
 ///
-/// `main` has not left the main thread; the prompt and its callbacks stay there, too.
+/// The prompt and its callbacks run on the main thread, which `main` never leaves.
 @MainActor
 struct SessionRunner {
-    /// Where a lab begins.
+    /// Where a session starts in a lab.
     enum Start: Sendable {
         /// At the first step, unless the learner chooses to continue an unfinished attempt.
         case ask
         case unfinished
         case attempt(Int)
-        /// Opens the unfinished attempt, or else the latest one, or else the first step. An exam's task always opens the latest.
+        /// Resumes the unfinished attempt (outside exams) or else the latest one. With no attempt, starts a new one.
         case latest
     }
 
@@ -44,7 +44,7 @@ struct SessionRunner {
     private let kept: KeptOptions
     private var language: LanguageOptions
     private let place: Place
-    /// Without labs there is still a cluster to play with.
+    /// The labs, if any are installed. Without labs, the session still provides a cluster.
     private var library: LabLibrary?
     private let profile: Profile?
     var bridge: BridgeOptions?
@@ -52,9 +52,9 @@ struct SessionRunner {
     var programs: ProgramOptions?
     /// Set if the lab is done on real Kubernetes.
     var real: RealCluster?
-    /// The number of the last exam's task whose review is to open.
+    /// The number of the task to review from the last exam.
     var reviewedTask: Int?
-    /// What has happened before the first prompt, if no lab is opened.
+    /// The recording to replay before the first prompt, if no lab is opened.
     var prelude: SessionRecording?
 
     init(
@@ -79,14 +79,14 @@ struct SessionRunner {
     }
 
     func run(lab: Lab?, from start: Start = .ask) throws {
-        // A refusal at the end would cost the whole session.
+        // Check the proof's path now, because a failure at the end would lose the whole session's work.
         try proof?.checkPlace()
         try bridge?.check()
         // A seat always begins with the learner's own cluster, and opens labs from there.
         guard let lab, !isSeat, let attempt = try attempt(at: lab, start) else {
             return try run(lab: lab, continuing: nil)
         }
-        // An attempt goes on in its own language, unless `--lang` names one.
+        // A resumed attempt keeps its original language, unless `--lang` is given.
         var runner = self
         runner.language.lang = language.lang ?? attempt.recording.language
         runner.library?.language = runner.language.language
@@ -104,7 +104,7 @@ struct SessionRunner {
     }
 
     private func run(lab: Lab?, continuing attempt: Attempts.Kept?) throws {
-        // Other threads and a kept cluster each rule out snapshots.
+        // Snapshots are not possible if the process has other threads, or if the cluster is persistent.
         if isTerminal, bridge?.kubeconfig == nil, real == nil, !options.isKept {
             SnapshotKeeper.start()
         }
@@ -184,7 +184,7 @@ struct SessionRunner {
         try? store.remember([Enrolment(learner: learner, word: word, seed: seed)])
     }
 
-    /// Returns the attempt at `lab` to continue. With `--learner`, prefers that learner's seed.
+    /// Returns the attempt at `lab` to continue. With `--learner`, prefers an attempt with that learner's seed.
     private func unfinished(among attempts: Attempts, at lab: Lab) -> Int? {
         guard options.learner != nil, !lab.hasFixedSeed else { return attempts.unfinished }
         return attempts.unfinished {
@@ -193,7 +193,7 @@ struct SessionRunner {
             ?? attempts.unfinished
     }
 
-    /// Where the command line wants the learner's work to be kept.
+    /// Returns the places where the learner's work is kept, as selected by the command-line options.
     private func environment() throws(Failure) -> SessionEnvironment {
         var environment = SessionEnvironment(
             store: kept.state.store, workspace: try options.openWorkspace(),
@@ -251,7 +251,7 @@ struct SessionRunner {
             return prelude
         }
         let profile = lab?.profile ?? profile
-        // The seed of a drill, or of an exam's task, is in its name.
+        // The seed of a drill or an exam task is part of its name.
         var recording = SessionRecording(
             seed: (lab?.hasFixedSeed == true ? nil : options.chosenSeed) ?? lab?.seed
                 ?? Session.Defaults.seed,
@@ -264,7 +264,7 @@ struct SessionRunner {
         return recording
     }
 
-    /// The attempt to go on with; nil for a new one.
+    /// Returns the attempt to resume, or nil to start a new attempt.
     private func attempt(at lab: Lab, _ start: Start) throws(Failure) -> Attempts.Kept? {
         switch start {
         case .ask:

@@ -48,7 +48,7 @@ package struct LanguageOptions: ParsableArguments {
         return (library, names[0])
     }
 
-    /// Like `library(for:)`, but `word` may name a course. Also returns the errors in its list of labs.
+    /// Like `library(for:)`, but `word` may name a course. Also returns the errors in the course's list of labs.
     func labs(_ word: String) throws(Failure) -> (
         library: LabLibrary, names: [String], problems: [LabError]
     ) {
@@ -61,7 +61,7 @@ package struct LanguageOptions: ParsableArguments {
             )
         }
         let library = try library()
-        // A number, or the name of one of our labs, is never a folder.
+        // Never treat a number or a built-in lab's name as a folder.
         guard Int(word) == nil, !library.names.contains(word) else { return (library, [word], []) }
         var isFolder: ObjCBool = false
         let folder =
@@ -170,11 +170,11 @@ package struct SessionOptions: ParsableArguments {
         if addons != nil, !topology.hasNodes { throw ValidationError("--addons needs nodes") }
     }
 
-    /// The options that a drill and an exam refuse, as their help and their error name them.
+    /// The options that drills and exams reject, as listed in their help text and error message.
     static let clusterChoices =
         "--nodes, --etcd-members, --addons, --data-dir, --store and the admission plugins"
 
-    /// - Throws: If an option configures the cluster, because `what` creates its own cluster.
+    /// - Throws: If any option configures the cluster, because the command named in `what` creates its own cluster.
     func requireOwnCluster(for what: String) throws {
         guard isKept || nodes != nil || etcdMembers != nil || !cluster.isEmpty else { return }
         throw ValidationError(
@@ -239,7 +239,7 @@ package struct SessionOptions: ParsableArguments {
         return fitting
     }
 
-    /// The folder of `--workspace`, without the folders that Kubarium itself writes to.
+    /// Opens the folder that `--workspace` names. The workspace excludes the folders that Kubarium itself writes to.
     func openWorkspace() throws(Failure) -> Workspace? {
         guard let workspace else { return nil }
         let state = StateFolder.path(environment: ProcessInfo.processInfo.environment)
@@ -255,7 +255,7 @@ struct StateOptions: ParsableArguments {
     @Flag(help: "Keep no progress, attempts or history between runs.")
     var noState = false
 
-    /// Nil if nothing is to be kept, or if there is no place for it.
+    /// The state folder. Nil if no state should be saved, or if no location is available.
     var folder: String? {
         noState ? nil : StateFolder.path(environment: ProcessInfo.processInfo.environment)
     }

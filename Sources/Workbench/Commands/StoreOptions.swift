@@ -1,6 +1,6 @@
 package import ArgumentParser
 
-/// The options that put a cluster on a real etcd.
+/// The options that store a cluster's data in a real etcd.
 package struct StoreOptions: ParsableArguments {
     @Option(
         help: "Keep the cluster in a real etcd: its members' addresses, https://host:2379[,...].")

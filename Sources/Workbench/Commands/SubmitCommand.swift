@@ -77,7 +77,7 @@ struct SubmitCommand: ParsableCommand {
         }
     }
 
-    /// Writes a proof for each task that the learner has worked on into one folder. Without `paper`, the exam is the last one.
+    /// Writes one folder with a proof for each task that the learner worked on. `paper` defaults to the last exam.
     private func submitExam(_ paper: String?) throws {
         let library = try language.library()
         let folder = file ?? "exam"
@@ -87,7 +87,7 @@ struct SubmitCommand: ParsableCommand {
         let problems: ExamCloser.Problems
         do {
             (tasks, problems) = try runner.provedTasks(of: paper)
-            // If the last exam is a classmate's, look for this learner's tasks in the same exam.
+            // If the last exam was taken by a classmate, look for this learner's tasks in that exam.
             if let last = tasks.first?.drill?.name, !submitter.mayOwn(seed: last.seed) {
                 tasks = try runner.provedTasks(of: last.task?.examName).tasks
             }
@@ -143,7 +143,7 @@ struct SubmitCommand: ParsableCommand {
         return keeper.keptEntries.map { [language.texts.otherExamIsInTrash(folder, $0)] } ?? []
     }
 
-    /// Returns advice on how to name the folder for the exam of `task`, and how the teacher must grade it.
+    /// Returns advice on naming the folder and on grading it, for the exam that `task` belongs to.
     private func folderAdvice(_ folder: String, for task: Lab) -> [String] {
         let texts = language.texts
         let enrolments = state.store?.enrolments ?? []

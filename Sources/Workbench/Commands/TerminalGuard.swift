@@ -29,7 +29,7 @@ enum TerminalGuard {
         return code
     }
 
-    /// Waits for `process`, and forwards termination signals to it, so that the terminal is still restored.
+    /// Waits for `process`. Forwards termination signals to it, so that this process survives to restore the terminal.
     private static func wait(for process: pid_t) -> Int32 {
         let signals = [SIGTERM, SIGHUP, SIGINT, SIGQUIT]
         OwnProcess.block(signals: signals)
@@ -48,7 +48,7 @@ enum TerminalGuard {
     }
 }
 
-/// A keyboard that gives each key at once, without showing it.
+/// A keyboard in raw mode, which delivers each key immediately and does not echo it.
 struct RawKeyboard {
     private let original: termios
 
@@ -66,7 +66,7 @@ struct RawKeyboard {
         tcsetattr(STDIN_FILENO, TCSANOW, &settings)
     }
 
-    /// Gives the keyboard back as it was.
+    /// Restores the keyboard's original settings.
     func end() {
         var settings = original
         tcsetattr(STDIN_FILENO, TCSANOW, &settings)
@@ -87,7 +87,7 @@ struct WindowSize: Equatable {
     var width = 80
     var height = 24
 
-    /// The width for tables: the window's, or no limit if the output is a pipe or a file.
+    /// The maximum width of a table: the window's width, or unlimited if the output is a pipe or a file.
     static var tableWidth: Int { isatty(STDOUT_FILENO) == 1 ? current.width : .max }
 
     /// The size that the terminal reports, or 80 by 24 if the size is unknown.

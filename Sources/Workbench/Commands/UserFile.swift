@@ -6,7 +6,7 @@ import UserFiles
 
 /// Files that are named on the command line; `-` is standard input.
 enum UserFile {
-    /// The limit for a file that can hold more than one proof, or a longer session. Unit: bytes.
+    /// The size limit in bytes for a file that can hold several proofs or a long session.
     static let mostStoredBytes = 128 << 20
 
     /// The text of a file, or of a pipe such as `<(...)`.

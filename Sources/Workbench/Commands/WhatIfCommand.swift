@@ -6,7 +6,7 @@ import Session
 import Userland
 import WhatIf
 
-/// `kubarium what-if PATH...`: tries events on the user's manifests under traffic.
+/// `kubarium what-if PATH...`: simulates events on the user's manifests while traffic is running.
 struct WhatIfCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "what-if",

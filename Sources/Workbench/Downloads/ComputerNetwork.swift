@@ -4,26 +4,26 @@ import Platform
 
 /// Uses the real computer's resolver and curl, with the standard variables for proxies and CAs.
 struct ComputerNetwork: RealNetwork {
-    /// The largest body. Unit: bytes.
+    /// The largest body, in bytes.
     var sizeLimit = Defaults.downloadBytes
     var environment = ProcessInfo.processInfo.environment
 
-    /// Room for the line that curl writes behind the body. Unit: bytes.
+    /// The number of bytes reserved for the line that curl writes after the body.
     private static let trailerBytes = 16 << 10
     /// Source: curl(1), ENVIRONMENT.
     private static let proxyVariables = ["https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"]
-    /// The only variables that curl gets.
+    /// The only environment variables that are passed to curl.
     private static let passedVariables =
         proxyVariables + [
             "no_proxy", "NO_PROXY", "CURL_CA_BUNDLE", "SSL_CERT_FILE", "SSL_CERT_DIR", "PATH",
         ]
 
-    /// The proxy that curl takes for `https`, if any.
+    /// The proxy that curl uses for `https`, if any.
     private var proxy: String? {
         Self.proxyVariables.compactMap { environment[$0] }.first { !$0.isEmpty }
     }
 
-    /// With SOCKS 4 and 5, curl resolves the name, unless the scheme is `socks4a` or `socks5h`.
+    /// Whether the proxy resolves names. A SOCKS proxy does so only with the scheme `socks4a` or `socks5h`.
     var hasResolvingProxy: Bool {
         guard let proxy = proxy?.lowercased() else { return false }
         return !["socks://", "socks4://", "socks5://"].contains(where: proxy.hasPrefix)
@@ -37,11 +37,11 @@ struct ComputerNetwork: RealNetwork {
         throws(DownloadFailure) -> RealReply
     {
         let addresses = server.addresses.map(\.description).joined(separator: ",")
-        // Without a checked address, `no_proxy` must not lead to a direct connection.
+        // Without a checked address, override `no_proxy` so that curl must use the proxy.
         let way =
             addresses.isEmpty
             ? ["--noproxy", ""] : ["--resolve", "\(server.host):\(server.port):\(addresses)"]
-        // `--disable` must come first; it leaves out `.curlrc`.
+        // `--disable` must be the first argument. It stops curl from reading `.curlrc`.
         let options = [
             "--disable", "--silent", "--globoff", "--max-time",
             "\(max(limit / .seconds(1), 0.1))",

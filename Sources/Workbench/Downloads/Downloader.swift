@@ -18,7 +18,7 @@ protocol RealNetwork {
 struct RealServer {
     var host: String
     var port = 443
-    /// A direct connection goes to one of these. If there is none, only the proxy is used.
+    /// The addresses for a direct connection. If the list is empty, the request must go through the proxy.
     var addresses: [IPv4Address]
 }
 
@@ -44,7 +44,7 @@ enum DownloadFailure: Error, Equatable {
     case proxyFailed
     /// The server's certificate is not signed by a known CA, or the file of CAs cannot be read.
     case untrusted
-    /// With curl's exit code.
+    /// The connection failed. The value is curl's exit code.
     case noConnection(Int32)
 
     var phrase: Phrase {
@@ -86,9 +86,9 @@ enum DownloadFailure: Error, Equatable {
 
 /// Gets a file from the public Internet, and from nowhere else.
 ///
-/// For each hop it resolves the name, checks the addresses, and connects to one that it has checked. So neither a
-/// redirect nor a second answer of the name server leads into the learner's network. A proxy gets the name, and
-/// chooses the address itself.
+/// For each hop, the downloader resolves the name, checks the addresses, and connects to a checked
+/// address. So neither a redirect nor a changed DNS answer can lead into the learner's network. A
+/// proxy receives the name, and chooses the address itself.
 struct Downloader {
     let network: any RealNetwork
 

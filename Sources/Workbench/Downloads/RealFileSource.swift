@@ -2,9 +2,9 @@ import Phrases
 package import Session
 package import UserFiles
 
-/// `--mirror` and `--online`. A file comes from the mirror, else from the Internet, else from the cache.
+/// Implements `--mirror` and `--online`. Looks for a file in the mirror, then on the Internet, then in the cache.
 ///
-/// With neither option it has no files, and says how to get them.
+/// If neither option is given, this source provides no files, and explains how to enable downloads.
 package struct RealFileSource: DownloadSource {
     private let mirror: SafeFolder?
     private let downloader: Downloader?

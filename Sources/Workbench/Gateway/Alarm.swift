@@ -1,9 +1,9 @@
 import NIOCore
 
-/// Runs an action at a deadline that is moved often, by every request. Use it only on its event loop.
+/// Runs an action at a deadline. Every request moves the deadline. Use an alarm only on its event loop.
 ///
-/// Scheduling and cancelling a task costs about as much as parsing a request. So setting a
-/// later deadline keeps the scheduled task, which reschedules itself when it fires early.
+/// Scheduling and cancelling a task costs about as much as parsing a request. Therefore, when the deadline is
+/// postponed, the alarm keeps its task, which fires early and then reschedules itself.
 final class Alarm {
     private let loop: any EventLoop
     private let action: () -> Void
@@ -15,7 +15,7 @@ final class Alarm {
         self.action = action
     }
 
-    /// Runs the action after `time`, unless the alarm is set again or suspended before.
+    /// Runs the action after `time`, unless the alarm is first set again or suspended.
     func set(_ time: Duration) {
         let deadline = NIODeadline.now() + TimeAmount(time)
         self.deadline = deadline

@@ -41,7 +41,7 @@ struct ConnectionPipeline: Sendable {
     private func configureHTTP1(_ channel: any Channel, _ state: ConnectionState) throws {
         let peer = negotiatedPeer(channel, state)
         let operations = channel.pipeline.syncOperations
-        // Ordered from the socket inwards. An upgrade removes them in reverse order.
+        // The handlers are ordered from the socket inwards. An upgrade removes them in reverse order.
         let codec: [any RemovableChannelHandler] = [
             ByteToMessageHandler(
                 HTTPRequestDecoder(

@@ -17,7 +17,7 @@ final class Doorbell: Sendable {
         bell = FileHandle(fileDescriptor: ends.other, closeOnDealloc: true)
     }
 
-    /// An earlier ring is delivered when `listen` starts.
+    /// Wakes the event loop. If `listen` has not been called yet, the ring is delivered when `listen` starts.
     func ring() { Sockets.send([0], to: button.fileDescriptor) }
 
     /// Calls `action` after each ring, until `loop` ends. Call it on `loop`.

@@ -2,9 +2,9 @@ import API
 
 /// A cache of recently encoded events, because many watchers receive the same event.
 ///
-/// A watcher that has paused or fallen behind reads hundreds of events before the next watcher reads
-/// the same ones, so the cache has a slot for each event that may wait. The object's resource version
-/// selects the slot. An entry is reused only for the same value tree in the same format.
+/// If watchers pause or fall behind, one of them can be hundreds of events ahead of the next. The cache therefore has
+/// one slot for each event that fits in a watcher's queue. The object's resource version selects the slot. An entry is
+/// reused only for the same value tree in the same format.
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/cacher/caching_object.go.
 struct FrameMemory {

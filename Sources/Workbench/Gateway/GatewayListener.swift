@@ -11,7 +11,7 @@ package import Simulation
 /// Clients wait until `driver.run()` is called, and are disconnected when it ends.
 package final class GatewayListener: Sendable {
     package let driver: RealTimeDriver
-    /// The port on which it listens.
+    /// The port on which the gateway listens.
     package var port: Int { socket.number }
     private let socket: LoopbackPort
     private let requests: RequestPipeline
@@ -58,15 +58,15 @@ package final class GatewayListener: Sendable {
         }
     }
 
-    /// Frees the port. Call it when the driver does not run.
+    /// Frees the port. Call this method only while the driver is not running.
     package func close() { socket.close() }
 }
 
 /// The CAs for client certificates.
 package struct ClientAuthorities: Sendable {
-    /// DER; TLS names them when it asks for a certificate.
+    /// The CA certificates (DER) that the server lists when it requests a client certificate.
     package var named: [[UInt8]]
-    /// DER intermediates between a client's certificate and the API server's CA. Clients may omit them.
+    /// The DER certificates that link a client's certificate to the API server's CA. Clients may omit them.
     package var intermediates: [[UInt8]]
 
     package init(named: [[UInt8]] = [], intermediates: [[UInt8]] = []) {

@@ -46,7 +46,7 @@ package struct GatewayServer: Sendable {
         let server = "https://127.0.0.1:\(listener.port)"
         var line = "kubarium: serving \(server)"
         var added: (file: KubeconfigFile, context: String)?
-        // Keep the entries, because a stored cluster can be served on the same port again.
+        // Keep the kubeconfig entries, because a stored cluster can be served on the same port again.
         defer { added.map { $0.file.withdrawOrWarn($0.context, isDead: false) } }
         if let kubeconfigPath {
             let file = KubeconfigFile(path: kubeconfigPath)

@@ -24,7 +24,7 @@ struct KubeconfigEntries {
 
     private(set) var value: Value
 
-    /// The name of the extension that holds the earlier context. kubectl keeps extensions.
+    /// The name of the kubeconfig extension that records the previous context. kubectl preserves extensions.
     private static let note = "kubarium"
     /// The extension's field with the name of the earlier context.
     private static let earlierField = "previous-context"
@@ -57,7 +57,7 @@ struct KubeconfigEntries {
         guard let fields = self[.context, context] else { return }
         let earlier = earlierContext(of: context)
         setEarlierContext("", of: context)
-        // A run that started later must not restore this run's context when it exits.
+        // Update the contexts of later runs, so that those runs do not restore this context when they exit.
         for other in value.list("contexts").map({ $0.text("name") })
         where earlierContext(of: other) == context {
             setEarlierContext(earlier, of: other)
@@ -65,7 +65,7 @@ struct KubeconfigEntries {
         if value.text("current-context") == context, isDead || !earlier.isEmpty {
             value["current-context"] = .string(self[.context, earlier] == nil ? "" : earlier)
         }
-        // Kubarium gives the three entries of a session one name.
+        // Kubarium uses the same name for a session's cluster, user and context entries.
         let users = value.list("contexts").count {
             $0["context"]["cluster"].string == context || $0["context"]["user"].string == context
         }

@@ -7,7 +7,7 @@ import Kubectl
 import PKI
 import UserFiles
 
-/// The kubeconfig to which `serve` or a session adds its cluster; everything else in the file stays.
+/// The kubeconfig file to which `serve` or a session adds its cluster. All other content is preserved.
 ///
 /// ```
 ///   file                                 names of cluster, user and context
@@ -15,8 +15,8 @@ import UserFiles
 ///   has them, for this address           the same: replaced
 ///   has them, for another cluster        kubarium-6443, with the port, for all three
 /// ```
-/// A cluster on a random port has a new address at each start, so it also replaces Kubarium's last entry if
-/// nothing listens at that address. A session's bridge does the same, under the name `kubarium`.
+/// A cluster on a random port has a new address at each start, so it also replaces Kubarium's last entry if nothing
+/// listens at that entry's address. A session's bridge follows this rule too, under the name `kubarium`.
 ///
 /// The previous current context is saved in an extension of the new context, so that `withdraw` can
 /// restore it, even in a later run.
@@ -30,7 +30,7 @@ struct KubeconfigFile {
         var hasFixedPort: Bool
         var authority: SocketAuthority
         var admin: Identity
-        /// Whether the credentials end with this run.
+        /// Whether the credentials are valid only for this run.
         var isOfSession = false
     }
     private struct Names {
@@ -54,7 +54,7 @@ struct KubeconfigFile {
         _ = try read()
     }
 
-    /// The name of a served cluster's context, unless the file has another cluster under it.
+    /// The name of a served cluster's context, unless the file already uses this name for another cluster.
     static let usualContext = Names().context
 
     /// Adds or replaces the cluster and makes its context current. Returns the context's name if it
@@ -79,8 +79,8 @@ struct KubeconfigFile {
 
     /// Makes the earlier context the current one again, unless the user has chosen another meanwhile.
     ///
-    /// With `isDead`, the entries of `context` are also removed, unless the user has set a field in
-    /// them or refers to them.
+    /// If `isDead` is true, also removes the entries of `context`. The entries are kept if the user has set a field in
+    /// them, or if other entries refer to them.
     func withdraw(_ context: String, isDead: Bool) throws(GatewayError) {
         let lock = try FileLock(path)
         defer { lock.release() }
@@ -105,7 +105,7 @@ struct KubeconfigFile {
 
     // MARK: - The file
 
-    /// What is in the file; nil if it is not there or empty.
+    /// Returns the file's content, or nil if the file is missing or empty.
     private func read() throws(GatewayError) -> Value? {
         // A special file, such as /dev/stdout, is only written, never read.
         guard PrivateFile.isRegular(path) else { return nil }
@@ -121,7 +121,7 @@ struct KubeconfigFile {
             throw refusal(error.message)
         }
         let isEmpty = document.written.isNull
-        // Writing the file again would drop every document but the first.
+        // Refuse a file with several YAML documents, because rewriting it would keep only the first.
         guard (try? Manifest.documents(text))?.count == (isEmpty ? 0 : 1) else {
             throw refusal("it has several documents")
         }
@@ -164,7 +164,7 @@ struct KubeconfigFile {
         return !entry.hasFixedPort && isLeft ? plain : .ofPort(entry.port)
     }
 
-    /// DER of the authority that a cluster's entry trusts.
+    /// Returns the DER certificate of the CA that a cluster entry trusts.
     private static func certificate(of cluster: Value) -> [UInt8]? {
         guard let text = cluster["certificate-authority-data"].string,
             let pem = Base64.decode(text)

@@ -7,7 +7,7 @@ package struct LoopbackPort: Sendable {
     let handle: FileHandle
     let number: Int
 
-    /// The error that listening on `port` would give now; nil if the port is free. 0 means any port.
+    /// Returns the error that an attempt to listen on `port` would give, or nil if the port is free. 0 means any port.
     package static func problem(_ port: Int) -> GatewayError? {
         do { try LoopbackPort(port).close() } catch { return error }
         return nil

@@ -4,7 +4,7 @@ import UserFiles
 
 /// Writes files that contain a private key, so that only their owner can read them.
 package enum PrivateFile {
-    /// Writes `text` to `path`; `what` names it in errors.
+    /// Writes `text` to `path`. `what` describes the file in error messages.
     ///
     /// An existing file is replaced atomically. It keeps its owner, and its old content goes to the
     /// trash. For a symbolic link, the target is replaced and the link is kept.
@@ -26,7 +26,7 @@ package enum PrivateFile {
 
 /// Locks a kubeconfig against other programs with a lock file, as client-go does.
 struct FileLock {
-    /// The lock's own file; nil if none is needed.
+    /// The path of the lock file; nil if no lock is needed.
     private let path: String?
 
     /// Waits briefly for the lock.
@@ -34,7 +34,7 @@ struct FileLock {
     /// - Throws: If its holder does not release it.
     init(_ file: String) throws(GatewayError) {
         let lock = file + ".lock"
-        // A device or a pipe is only written to.
+        // A device or a pipe needs no lock, because it is never read.
         guard PrivateFile.isRegular(file) || access(file, F_OK) != 0 else {
             path = nil
             return

@@ -4,7 +4,7 @@ import NIOPosix
 package import Simulation
 import Synchronization
 
-/// Drives a simulation at the pace of the wall clock, on an event loop that also has the sockets.
+/// Drives a simulation at the pace of the wall clock, on the event loop that also serves the sockets.
 ///
 /// ```
 ///   poll the sockets ─▶ read requests ─▶ a turn of the simulation ─▶ write answers ─┐
@@ -46,7 +46,7 @@ package final class RealTimeDriver: Sendable {
         starts.withLock { $0.append(start) }
     }
 
-    /// Drives until `stop` is called, or until `isDone` says so, and then closes the connections.
+    /// Drives the simulation until `stop` is called or `isDone` returns true, and then closes the connections.
     ///
     /// `isDone` is called on this thread after every step of the simulation. `onSlow` is called
     /// when the cluster is too busy to keep up with real time.
@@ -60,7 +60,7 @@ package final class RealTimeDriver: Sendable {
             let alarm = Alarm(on: loop, wake)
             let isOver = { self.isStopped.load(ordering: .acquiring) || isDone() }
             let takeTurn = { [self] in
-                // Acquire as well, to see the work of a thread that found the flag already set.
+                // Acquire ordering makes queued work visible, even if the queuing thread found the flag already set.
                 _ = isWoken.exchange(false, ordering: .acquiringAndReleasing)
                 let pause = isOver() ? .zero : pace.takeTurn(until: isOver)
                 if isOver() { return end(loop) }

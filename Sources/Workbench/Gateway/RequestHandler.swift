@@ -28,7 +28,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private var state = State.idle
     private var answer: ResponseChannel?
     private var keepsAlive = true
-    /// The answer has begun before the request was read to its end.
+    /// Whether the response began before the whole request was read.
     private var isDiscarding = false
     private var hasBodyDeadline = false
     private var deadline: Alarm?
@@ -47,7 +47,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         let channel = context.channel
         answer = ResponseChannel(channel, pipeline.simulation)
         deadline = Alarm(on: context.eventLoop) { channel.close(promise: nil) }
-        // An HTTP/2 stream is created by its headers, so it needs no timeout for them.
+        // An HTTP/2 stream exists only once its headers have arrived, so it needs no header timeout.
         if !isHTTP2 { deadline?.set(pipeline.timeouts.head) }
     }
 
@@ -63,7 +63,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         }
     }
 
-    /// Set the body's deadline only now, because most requests arrive in one read and need none.
+    /// Sets the body's deadline. This is done late because most requests arrive in one read and need no deadline.
     func channelReadComplete(context: ChannelHandlerContext) {
         if case .collecting = state, !hasBodyDeadline {
             hasBodyDeadline = true

@@ -5,7 +5,7 @@ import NIOCore
 import NIOHTTP1
 import Simulation
 
-/// Takes requests from sockets through the API server, inside the simulation.
+/// Passes requests from the sockets to the API server, and runs them inside the simulation.
 struct RequestPipeline: Sendable {
     let simulation: Simulation
     let driver: RealTimeDriver
@@ -109,7 +109,7 @@ struct RequestPipeline: Sendable {
     ) {
         let isHead = request.method == "HEAD"
         var head = head
-        // Without a length the encoder would send chunks, which the client would read as another response.
+        // Without a Content-Length, the encoder would send chunks, which the client would read as another response.
         if isHead, !head.headers.contains(name: "Content-Length") {
             head.headers.add(name: "Content-Length", value: "0")
         }

@@ -39,7 +39,7 @@ enum RequestTranslation {
         return target
     }
 
-    /// Removes the media type of value trees from an `Accept` header, because that type is internal.
+    /// Removes the internal media type for value trees from an `Accept` header.
     private static func withoutValueTree(_ accept: String) -> String {
         guard accept.utf8.count >= MediaType.valueTree.utf8.count,
             accept.lowercased().contains(MediaType.valueTree)

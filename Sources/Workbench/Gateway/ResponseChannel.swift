@@ -9,7 +9,7 @@ import Simulation
 /// bounded. After the client has disconnected, writes do nothing.
 final class ResponseChannel: Sendable {
     private struct State {
-        /// How much was written since the writers last yielded to other clients. Unit: bytes.
+        /// How many bytes were written since the writers last yielded to other clients.
         var burstBytes = 0
         /// Created when the first writer has to wait.
         var writers: WaitQueue?
@@ -49,7 +49,7 @@ final class ResponseChannel: Sendable {
         write(bytes) { NIOAny(HTTPServerResponsePart.body(.byteBuffer($0))) }
     }
 
-    /// Sends `bytes` as the message that `wrap` makes of them.
+    /// Converts `bytes` to a message with `wrap`, and sends that message.
     func write(_ bytes: [UInt8], as wrap: (ByteBuffer) -> NIOAny) {
         state.value.burstBytes += bytes.count
         pipeline?.writeAndFlush(wrap(channel.allocator.buffer(bytes: bytes)), promise: nil)
@@ -60,7 +60,7 @@ final class ResponseChannel: Sendable {
         pipeline?.writeAndFlush(NIOAny(HTTPServerResponsePart.end(nil)), promise: nil)
     }
 
-    /// Answers 101: from here on the connection carries the messages of a WebSocket, or plain bytes.
+    /// Responds with 101. The connection then carries WebSocket messages or plain bytes.
     func upgrade(
         _ head: HTTPResponseHead, isText: Bool = false, isWebSocket: Bool = true
     ) -> WebSocketPort {
@@ -73,7 +73,7 @@ final class ResponseChannel: Sendable {
     /// Closes the connection (or the stream) without an answer.
     func abort() { pipeline?.close(promise: nil) }
 
-    /// Nil once the client is gone; the event loop may then have ended, too.
+    /// The channel's pipeline. Nil after the client has disconnected, because the event loop may have ended too.
     var pipeline: ChannelPipeline.SynchronousOperations? {
         isGone ? nil : channel.pipeline.syncOperations
     }
@@ -85,7 +85,7 @@ final class ResponseChannel: Sendable {
     func waitUntilWritable() async -> Bool {
         while !isGone {
             if state.value.burstBytes >= Defaults.burstBytesMax {
-                // Yield, or a fast client would keep this instant from ending and block other requests.
+                // Yield, or a fast client would hold the simulation at this instant and block other requests.
                 channel.eventLoop.execute { [self] in
                     state.value.burstBytes = 0
                     wakeWriters()
@@ -103,7 +103,7 @@ final class ResponseChannel: Sendable {
     /// Wakes the tasks that wait until the channel is writable.
     func wakeWriters() { state.value.writers?.wakeAll() }
 
-    /// Sets an action to run if the client disconnects before the response ends, or already has.
+    /// Sets an action to run if the client disconnects before the response ends, or has already disconnected.
     func whenGone(_ action: @escaping @Sendable () -> Void) {
         if isGone { simulation.inject(action) } else { state.value.whenGone = action }
     }
@@ -115,7 +115,7 @@ final class ResponseChannel: Sendable {
 }
 
 extension Gzip {
-    /// Whether an `Accept-Encoding` header names gzip, read as simply as upstream does.
+    /// Whether an `Accept-Encoding` header names gzip. The parsing is as simple as upstream's.
     static func isAccepted(by header: String?) -> Bool {
         (header ?? "").split(separator: ",").contains {
             $0.drop { $0 == " " }.prefix { $0 != " " } == "gzip"

@@ -15,7 +15,7 @@ enum TLSSettings {
         .rsaPkcs1Sha384, .rsaPkcs1Sha512,
     ]
 
-    /// `authorities` (DER) are named to clients, so that they know which certificate to show.
+    /// The TLS handshake lists `authorities` (DER), so that a client knows which certificate to present.
     ///
     /// - Throws: If the identity's certificate or key cannot be read.
     static func makeContext(_ identity: Identity, authorities: [[UInt8]]) throws -> NIOSSLContext {
@@ -37,7 +37,7 @@ enum TLSSettings {
         return try NIOSSLContext(configuration: settings)
     }
 
-    /// The TLS end of one connection; the client's certificates are noted in `connection`.
+    /// Creates the TLS handler for one connection. The handler records the client's certificates in `connection`.
     static func makeHandler(_ context: NIOSSLContext, _ connection: ConnectionState)
         -> NIOSSLServerHandler
     {

@@ -13,8 +13,8 @@ struct WallPace {
     private let onSlow: () -> Void
     private let anchor: (wall: ContinuousClock.Instant, cluster: SimulatedInstant)
     private var lag = LagWatch()
-    /// Whether the clock is held until the waiting requests have started. Set after a turn that
-    /// advanced the clock and used up its time.
+    /// Whether the clock is paused until the waiting requests have started. This flag is set when a turn advances the
+    /// clock and then runs out of real time.
     private let awaitsRequests = Locked(false)
 
     /// `onSlow` is called when the cluster is too busy to keep up with real time.
@@ -28,10 +28,10 @@ struct WallPace {
         anchor = (clock(), simulation.now)
     }
 
-    /// Runs what is due and what has come from outside. Returns the time until the next turn is due.
+    /// Runs the work that is due, and the work injected from outside. Returns the time until the next turn is due.
     mutating func takeTurn(until isOver: () -> Bool) -> Duration {
         let present = anchor.cluster.advanced(by: elapsed)
-        // Requests do not wait until a busy cluster has caught up, only until its instant ends.
+        // If requests are waiting, finish only the current instant, and catch up with real time later.
         let step = awaitsRequests.withLock { $0 } ? .zero : Defaults.catchUpStep
         let start = simulation.now
         let target = min(present, start.advanced(by: step))
@@ -43,14 +43,14 @@ struct WallPace {
         }
         if isCut, simulation.now > start {
             awaitsRequests.withLock { $0 = true }
-            // This task runs after the requests that have come so far. Later ones cannot hold the clock back.
+            // This task runs after the requests received so far, so later requests cannot hold the clock back.
             simulation.inject { [awaitsRequests] in awaitsRequests.withLock { $0 = false } }
         }
         let elapsed = elapsed
         let behind = simulation.now.duration(to: anchor.cluster.advanced(by: elapsed))
         if !simulation.isTimeHeld, lag.take(lag: behind, at: elapsed) { onSlow() }
         if isCut { return .zero }
-        // While time is held, the answer from outside wakes the driver.
+        // While the clock is paused for an outside request, the response to that request wakes the driver.
         if simulation.isTimeHeld { return Defaults.turnMax }
         if target < present { return .zero }
         let next = simulation.nextTimer.map(simulation.now.duration(to:)) ?? .hours(1)

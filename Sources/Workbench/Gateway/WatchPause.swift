@@ -1,13 +1,13 @@
 import NIOCore
 import Simulation
 
-/// A pause in which busy watches collect events, because a socket write costs much more than an event.
+/// A pause that lets busy watches batch their events, because a socket write costs much more than an event.
 ///
-/// The pause grows with the number of waiting watches, which limits their total writes. It is
+/// The more watches are waiting, the longer the pause, so that their total rate of writes is limited. The pause is
 /// measured in real time, because the cluster's clock may be stopped.
 final class WatchPause: Sendable {
     private let watches: WaitQueue
-    /// How many watches have joined the present pause.
+    /// How many watches have joined the current pause.
     private let count: Confined<Int64>
 
     init(_ simulation: Simulation) {
@@ -15,7 +15,7 @@ final class WatchPause: Sendable {
         count = Confined(simulation, 0)
     }
 
-    /// Waits until the present pause ends, and begins one if there is none.
+    /// Waits until the current pause ends. Starts a pause if none is in progress.
     func wait(on loop: any EventLoop) async {
         count.value += 1
         if count.value == 1 { end(pauseFrom: .now(), on: loop) }

@@ -2,17 +2,17 @@ import NIOCore
 
 /// Joins the small writes of one turn of the simulation, so that they become one TLS record and one system call.
 ///
-/// NIOSSL encrypts each buffer by itself. An answer is a head and a body, and each chunk of a watch
-/// is three buffers: its length, its bytes and a line end. Over HTTP/2, many answers share a connection.
+/// NIOSSL encrypts each buffer separately. A response has two buffers (head and body), and each chunk of a watch has
+/// three (length, data and line end). Over HTTP/2, many responses share a connection.
 final class WriteJoiner: ChannelOutboundHandler {
     typealias OutboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// What a TLS record holds. Unit: bytes.
+    /// The most bytes that one TLS record holds.
     static let recordBytes = 16_384
 
     private var held: ByteBuffer?
-    /// Whether bytes were passed on since the last flush. Delaying their flush would gain nothing.
+    /// Whether bytes were passed on since the last flush. If so, the next flush is not delayed.
     private var hasPassedOn = false
     private var isFlushDue = false
 

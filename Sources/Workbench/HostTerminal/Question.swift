@@ -4,7 +4,7 @@ package import Labs
 
 /// A question that a command asks outside a session. The command waits for the answer.
 package enum Question {
-    /// Whether the answer is yes; just Enter is `byDefault`. Asks again until it is yes or no.
+    /// Asks until the answer is yes or no, and returns true for yes. An empty answer means `byDefault`.
     package static func isYes(_ text: String, _ texts: Texts, byDefault: Bool = true) -> Bool {
         while true {
             Screen.show(text)
@@ -16,7 +16,7 @@ package enum Question {
         }
     }
 
-    /// Reads byte by byte. `readLine` would keep the commands that were typed ahead in a buffer that the prompt never reads.
+    /// Reads a line byte by byte. `readLine` would buffer any commands typed ahead, and the prompt would lose them.
     package static func line(from descriptor: Int32) -> String? {
         var line: [UInt8] = []
         var byte: UInt8 = 0

@@ -6,7 +6,7 @@ import Session
 
 /// Standard output, as the learner's screen.
 package enum Screen {
-    /// Whether the terminal can move its cursor, which an editor and the pager need.
+    /// Whether the terminal can move its cursor. Editors and the pager need that ability.
     package static var canDraw: Bool {
         isatty(STDOUT_FILENO) == 1
             && !["", "dumb"].contains(ProcessInfo.processInfo.environment["TERM"] ?? "")
@@ -21,7 +21,7 @@ package enum Screen {
 
     package static func show(_ text: String) { show(Array(text.utf8)) }
 
-    /// Shows a sentence of Kubarium's own.
+    /// Shows a message from Kubarium itself.
     package static func say(_ sentence: String) {
         show(OwnLines.wrapped(OwnLines.marked([sentence]), to: ScreenSize.current.columns))
     }

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The settings that standard input has now, to be put back later. Nothing is changed if it is not a terminal.
+/// A saved copy of standard input's terminal settings. Has no effect if standard input is not a terminal.
 package struct TerminalSettings: Sendable {
     private let saved: termios?
 
@@ -14,7 +14,7 @@ package struct TerminalSettings: Sendable {
         tcsetattr(STDIN_FILENO, TCSANOW, &saved)
     }
 
-    /// Keeps the terminal from showing any key but Enter.
+    /// Turns off the echo of all keys except Enter.
     package func silence() {
         guard var settings = saved else { return }
         settings.c_lflag = settings.c_lflag & ~tcflag_t(ECHO) | tcflag_t(ECHONL)

@@ -1,14 +1,14 @@
 package import Foundation
 import Platform
 
-/// A process in a session of its own, with a socket to its parent as `PageLink.inherited`.
+/// A child process in its own POSIX session. It reaches its parent through the socket at `PageLink.inherited`.
 package struct ChildProcess {
     /// Its process ID.
     package let id: pid_t
     /// The parent's end of the socket.
     package let link: Int32
 
-    /// Starts `words`; nil if that fails.
+    /// Starts the command `words`. Returns nil on failure.
     package init?(_ words: [String], environment: [String: String]) {
         guard let ends = Sockets.pair() else { return nil }
         defer { close(ends.other) }
@@ -23,7 +23,7 @@ package struct ChildProcess {
         link = ends.own
     }
 
-    /// Closes what a child has inherited beyond its streams and its link, such as its parent's sockets.
+    /// Closes all inherited descriptors, such as the parent's sockets, except the standard streams and the link.
     package static func closeOtherFiles() {
         for descriptor in OwnProcess.openDescriptors where descriptor > PageLink.inherited {
             close(descriptor)

@@ -7,7 +7,7 @@ package struct PageLibraries {
         package let description: String
     }
 
-    /// Shape: the name under which the page asks for a file, to its path below a library folder.
+    /// Maps the file name that the page requests to the file's path in a library folder.
     /// `Scripts/package/libraries.sh` copies the same files.
     package static let markdown = ["marked.js": "marked/marked.min.js"]
     package static let editor = [

@@ -4,7 +4,7 @@ import Foundation
 import Platform
 import Simulation
 
-/// A session's end of the socket to the process that serves its page: one JSON object on each line.
+/// A session's end of the socket that connects it to its page's server. Each line on the socket is one JSON object.
 ///
 /// The session itself has one thread and no network.
 package final class PageLink {
@@ -19,7 +19,7 @@ package final class PageLink {
     /// A link on an open socket.
     package init(descriptor: Int32) { self.descriptor = descriptor }
 
-    /// Starts `words` with the other end; nil if that fails.
+    /// Starts the command `words`, and gives it the other end of the socket. Returns nil on failure.
     package convenience init?(starting words: [String]) {
         guard let child = ChildProcess(words, environment: ProcessInfo.processInfo.environment)
         else { return nil }
@@ -36,8 +36,8 @@ package final class PageLink {
         poll(&polled, 1, Int32(limit.nanoseconds / 1_000_000))
     }
 
-    /// Returns the next message, or nil if none has arrived. With `waits`, it blocks, and nil means that the other end
-    /// has closed.
+    /// Returns the next message, or nil if none has arrived. If `waits` is true, the call blocks, and nil means that
+    /// the other end has closed the socket.
     package func receive(waits: Bool = false) -> Value? {
         var byte: UInt8 = 0
         // Read byte by byte, so that no buffered message ends up in a snapshot of the process and is handled twice.

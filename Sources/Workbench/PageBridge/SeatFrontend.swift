@@ -11,7 +11,7 @@ package final class SeatFrontend: Frontend {
     package private(set) lazy var host = InteractiveHost(
         for: self, appearance: Appearance(usesColour: true), isSeat: true)
     private let link = PageLink(descriptor: PageLink.inherited)
-    /// The messages that have arrived during long work, while the session was looking only for Ctrl-C.
+    /// The messages that arrived during long work, while the session was checking its input only for Ctrl-C.
     private var backlog: [Value] = []
     private var lastLook = ContinuousClock.now
 
@@ -39,7 +39,7 @@ package final class SeatFrontend: Frontend {
     }
 
     package func takeInterrupt(at terminal: String) -> Bool {
-        // The session asks after each job of the cluster, which is too often for a system call.
+        // Limit the polling rate: the session calls this after each cluster job, which is too often for a system call.
         guard lastLook.duration(to: .now) > .milliseconds(10) else { return false }
         lastLook = .now
         while let message = link.receive() { backlog.append(message) }
@@ -49,6 +49,6 @@ package final class SeatFrontend: Frontend {
         return index.map { backlog.remove(at: $0) } != nil
     }
 
-    /// A class limits the memory and time of one process for each learner, so a seat takes no snapshots.
+    /// Does nothing. A seat takes no snapshots, because a class can limit only one process per learner.
     package func returnToSnapshot(for rewind: Rewind) {}
 }

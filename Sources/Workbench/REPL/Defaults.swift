@@ -1,12 +1,12 @@
 /// Limits of snapshots and of sessions from a pipe.
 package enum Defaults {
-    /// How much a command from a pipe may show: twice the largest file. Unit: bytes.
+    /// How many bytes a piped command may print. This limit is twice the maximum file size.
     package static let commandOutputBytes = 128 << 20
 
-    /// The processor time between two snapshots, and so about the longest replay after `undo`.
+    /// The processor time between two snapshots. This is roughly the longest that a replay after `undo` takes.
     static let snapshotInterval: Duration = .seconds(1)
-    /// The most snapshots. Each is a waiting process.
+    /// The maximum number of snapshots. Each snapshot is a waiting process.
     static let snapshotsMax = 8
-    /// The memory that all snapshots together may hold beyond the prompt's own. Unit: bytes.
+    /// How many bytes of memory all snapshots together may use in addition to the prompt's own memory.
     static let snapshotBytes = 128 << 20
 }

@@ -6,15 +6,15 @@ import Platform
 import Session
 import Simulation
 
-/// The keyboard of the real terminal, at the times when readline does not read it.
+/// Manages the real terminal's keyboard while readline is not reading from it.
 final class Keyboard {
     private enum Mode {
         /// The settings with which the program was started.
         case usual
-        /// The terminal shows no key but Enter, and readline shows the other keys when it reads them.
+        /// The terminal echoes only Enter. Readline echoes the other keys when it reads them.
         ///
-        /// Keys that are shown earlier get mixed into a command's output, and an arrow key makes the output overwrite
-        /// earlier rows. A copy of that screen would differ from its replay, and lose points.
+        /// Keys echoed during a command would mix with its output, and an arrow key would make the output overwrite
+        /// earlier rows. A copy of that screen would differ from its replay, and the learner would lose points.
         case showingOnlyEnter
         case showingNothing
         /// Each key arrives at once, and no key causes a signal.
@@ -23,9 +23,9 @@ final class Keyboard {
 
     private var usual = termios()
     private var mode = Mode.usual
-    /// Bytes that were read, and that are only the beginning of a key.
+    /// The bytes read so far of an incomplete key sequence.
     private var partialKey: [UInt8] = []
-    /// How many bytes of complete lines were waiting at the last look.
+    /// How many bytes of complete lines were unread at the last check.
     private var typedAhead: Int32 = 0
 
     init() { tcgetattr(STDIN_FILENO, &usual) }
@@ -75,8 +75,8 @@ final class Keyboard {
         return Array(AnyIterator { Key.take(from: &self.partialKey, isWhole: isQuiet) })
     }
 
-    /// Returns what the learner has pressed since the last call. Lines stay in the terminal for the next
-    /// prompt, except a single empty line if `takingEnter` is true.
+    /// Returns the events for keys pressed since the last call. Typed lines stay in the terminal for the next prompt.
+    /// However, if `takingEnter` is true, a single empty line is consumed and returned.
     func eventsDuringCommand(takingEnter: Bool) -> [InteractiveSession.Event] {
         var events: [InteractiveSession.Event] = []
         if KeyboardSignals.takeInterrupt() { events.append(.input(.interrupt)) }

@@ -21,7 +21,7 @@ final class LineEditor {
     private(set) var isInReadline = false
     private(set) weak var session: InteractiveSession?
     private weak var labSession: LabSession?
-    /// For screen readers: nothing is ever drawn again.
+    /// Whether to avoid all redrawing, for screen readers.
     private let isPlain: Bool
     private var onIdle: () -> Void = {}
     private var wasInterrupted = false
@@ -32,7 +32,7 @@ final class LineEditor {
 
     init(isPlain: Bool) { self.isPlain = isPlain }
 
-    /// Sets up readline for `session`. With `showsKeys`, readline shows the line although the terminal's echo is off.
+    /// Sets up readline for `session`. If `showsKeys` is true, readline shows the line even when echo is off.
     func prepare(for session: InteractiveSession, in labSession: LabSession, showsKeys: Bool) {
         Self.current = self
         self.session = session
@@ -43,7 +43,7 @@ final class LineEditor {
             return 0
         }
         creadline_read_with { stream in
-            // If a key follows Ctrl-C at once, `idle` has not seen the interrupt, and the key belongs to the next line.
+            // `idle` misses a Ctrl-C if another key follows closely, so check here. Leave that key for the next line.
             guard creadline_is_within_command() == 0, KeyboardSignals.takeInterrupt() else {
                 return rl_getc(stream)
             }
@@ -75,12 +75,12 @@ final class LineEditor {
     }
 
     private func setIdleInterval() {
-        // Readline does not call back with an interval of zero.
+        // Readline never calls the idle hook if the interval is zero.
         let interval = max(session?.timeUntilTick ?? .zero, .milliseconds(1))
         creadline_call_hook_every(Int32(interval.nanoseconds / 1000))
     }
 
-    /// Reads a line behind `prompt`, and calls `onIdle` while no key comes. Returns nil if the line was abandoned.
+    /// Shows `prompt` and reads a line. Calls `onIdle` while waiting for keys. Returns nil if the line was abandoned.
     func read(prompt: String, isSecret: Bool, onIdle: @escaping () -> Void) -> SessionInput? {
         if let lines = session?.history, lines != history {
             history = lines
@@ -114,8 +114,8 @@ final class LineEditor {
     private func finishOnScreen(_ line: String, behind prompt: String) {
         let columns = ScreenSize.current.columns
         let typed = (prompt + line).parts(between: "\n")
-        // Behind a line that fills its last row, readline relies on the terminal's own wrap. A copy of the screen
-        // would then join the line with its output.
+        // If a line exactly fills its last row, readline relies on the terminal to wrap. A copy of
+        // the screen would then join the line with its output.
         let width = TextWidth.columns(typed.last ?? "")
         if width > 0, width % columns == 0 { Screen.show("\n") }
         guard !prompt.isEmpty, !isPlain, let labSession,
@@ -139,8 +139,8 @@ final class LineEditor {
 
     /// Shows `bytes` above the line that is being typed, and draws that line again below them.
     ///
-    /// Output of programs follows the line instead if the line cannot be drawn again: for a screen reader, or
-    /// without a prompt, when the row may begin with a program's question.
+    /// If the line cannot be redrawn, program output is shown after the line instead. The line cannot be redrawn with a
+    /// screen reader, or without a prompt, because the row may then begin with a program's question.
     func showAbove(_ bytes: [UInt8], hasMessage: Bool) {
         guard let last = bytes.last else { return }
         guard let prompt, hasMessage || !isPlain && !prompt.isEmpty else {

@@ -3,7 +3,7 @@ import Foundation
 import HostTerminal
 import Interaction
 
-/// Hands readline what a `Completer` found, in the form that readline wants.
+/// Converts the results of a `Completer` to readline's format.
 enum ReadlineCompletion {
     typealias Matches = UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>
 
@@ -21,8 +21,8 @@ enum ReadlineCompletion {
         return list(fitting)
     }
 
-    /// Cuts the candidates so that they replace the text from `start`. Readline's word may be only the end of the
-    /// shell's word.
+    /// Removes from each candidate the part that precedes `start`. This is needed because readline's current word may
+    /// be only a suffix of the shell's word.
     static func fit(_ completion: Completion, to start: Int, of line: String) -> Completion {
         guard completion.start < start else { return completion }
         let bytes = Array(line.utf8)
@@ -34,7 +34,7 @@ enum ReadlineCompletion {
     }
 
     /// Builds readline's array: the common prefix, then each candidate if there are several, then nil. Readline frees
-    /// it.
+    /// the array.
     private static func list(_ completion: Completion) -> Matches? {
         guard !completion.candidates.isEmpty else { return nil }
         var texts = [completion.commonPrefix]

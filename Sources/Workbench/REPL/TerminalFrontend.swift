@@ -16,7 +16,7 @@ import Tutor
 @MainActor
 package final class TerminalFrontend: @preconcurrency Frontend {
     package private(set) lazy var host = InteractiveHost(for: self, appearance: appearance)
-    /// Whether output is dropped, as while a demonstration draws the screen itself.
+    /// Whether output is dropped, for example while a demonstration draws the screen itself.
     package var isHidden = false
     private let appearance: Appearance
     /// The connection to the page of `--page`.
@@ -56,12 +56,12 @@ package final class TerminalFrontend: @preconcurrency Frontend {
             switch session.expectation {
             case .line(let prompt, let isSecret):
                 if !session.isAsking, let event = snapshots?.takeIfDue() {
-                    // The process that has ended may have left the terminal in readline's mode.
+                    // The previous prompt process may have left the terminal in readline's mode.
                     keyboard.restore()
                     send(event)
                 } else if let input = editor.read(prompt: prompt, isSecret: isSecret, onIdle: tick)
                 {
-                    // A closed terminal reads like Ctrl-D, which the learner has not typed.
+                    // Reading from a closed terminal looks like Ctrl-D, although the learner did not press it.
                     send(input == .endOfFile && keyboard.isClosed ? .closed : .input(input))
                 }
             case .keys:

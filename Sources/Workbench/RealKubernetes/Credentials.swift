@@ -5,7 +5,7 @@ import Foundation
 
 /// The credentials that a client presents to a real server.
 struct Credentials: Sendable {
-    /// PEM.
+    /// The client certificate, in PEM format.
     var certificate: [UInt8]?
     var key: [UInt8]?
     var token: String?
@@ -20,7 +20,7 @@ struct Credentials: Sendable {
         let tokenFile: String?
         let plugin: ExecPlugin?
 
-        /// May wait for a plugin. As in client-go, a token's file is read again each minute.
+        /// Returns the credentials, and may block on a plugin. As in client-go, a token file is reread every minute.
         func fetch() throws(ClusterError) -> Credentials {
             var found = Credentials(certificate: certificate, key: key, token: token)
             if let tokenFile {
@@ -44,7 +44,7 @@ struct ExecPlugin: Sendable {
     private let variables: [String: String]
     private let installHint: String
 
-    /// Long enough for a login in a browser. Unit: seconds.
+    /// The timeout in seconds, which is long enough for a login in a browser.
     private static let limit = 180.0
 
     /// A relative command with a slash is resolved against the kubeconfig's `folder`.

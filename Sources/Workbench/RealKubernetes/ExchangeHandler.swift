@@ -18,7 +18,7 @@ final class ExchangeHandler: ChannelInboundHandler, RemovableChannelHandler {
         NIOHTTPRequestHeadersValidator(),
     ]
 
-    /// Unit: bytes. Source: golang.org/x/net/websocket, `DefaultMaxPayloadBytes`.
+    /// The largest message, in bytes. Source: golang.org/x/net/websocket, `DefaultMaxPayloadBytes`.
     private static let largestMessage = 32 << 20
 
     init(_ head: HTTPRequestHead, body: [UInt8]) {

@@ -5,10 +5,10 @@ import Foundation
 import Simulation
 import Synchronization
 
-/// The one namespace that a run creates in a real cluster, and the only thing that it deletes there.
+/// The namespace that a run creates in a real cluster. The run deletes nothing else in that cluster.
 package final class LabNamespace: Sendable {
     private let real: RealServer
-    /// Locked during the requests, so that a signal handler always sees a namespace that was created.
+    /// This mutex stays locked during the requests, so that a signal handler never misses a newly created namespace.
     private let created = Mutex<(cluster: RealCluster, uid: String)?>(nil)
 
     private static let label = (key: "app.kubernetes.io/managed-by", value: "kubarium")
@@ -19,7 +19,7 @@ package final class LabNamespace: Sendable {
     package var server: String { real.config.server }
     package var context: String { real.config.context }
 
-    /// Creates the namespace, and waits until it can admit pods. `others` are the namespaces of other runs.
+    /// Creates the namespace, and waits until it can admit pods. Also returns the namespaces of other runs.
     ///
     /// - Throws: If the server cannot be reached, or refuses the request.
     package func enter(for lab: String) throws(ClusterError) -> (
@@ -70,8 +70,8 @@ package final class LabNamespace: Sendable {
         }
     }
 
-    /// Deletes the namespace, at most once, and returns it with any error. A UID precondition
-    /// protects another namespace of the same name.
+    /// Deletes the namespace, at most once. Returns the cluster and any error. A UID precondition prevents the deletion
+    /// of a different namespace with the same name.
     package func leave() -> (cluster: RealCluster, problem: String?)? {
         created.withLock { created in
             guard let (cluster, uid) = created.take() else { return nil }

@@ -3,8 +3,8 @@ import Cluster
 import NIOHTTP1
 import Simulation
 
-/// One request to a real server, as a task of a simulation sees it. The socket is read only as fast as that
-/// task reads.
+/// One request from a task in a simulation to a real server. The socket is read only as fast as that task consumes the
+/// response.
 final class RealExchange: ByteSource {
     private enum Arrival: Sendable {
         case event(RealServer.Event, onTaken: UnsafeContinuation<Void, Never>)

@@ -14,7 +14,7 @@ package struct RealKubeconfig: Sendable {
     let port: Int
     /// The path prefix before `/api`, as used by a proxy such as Rancher's.
     let prefix: String
-    /// PEM; nil for the system's authorities.
+    /// The CA certificates in PEM format, or nil to use the system's CAs.
     let authority: [UInt8]?
     let skipsVerification: Bool
     let serverName: String?
@@ -74,7 +74,7 @@ package struct RealKubeconfig: Sendable {
             )
         }
         serverName = Self.text("tls-server-name", of: cluster)
-        // Like kubectl, it sends no credentials over plain HTTP, and runs no plugin to get them.
+        // Like kubectl, send no credentials over plain HTTP, and run no plugin to get them.
         source = try Self.source(
             of: isSecure ? user : [:], for: Self.pluginInfo(cluster, authority: authority),
             in: folder)
@@ -97,7 +97,7 @@ package struct RealKubeconfig: Sendable {
             plugin: plugin)
     }
 
-    /// What a plugin with `provideClusterInfo` is told. Upstream: client-go rest/exec.go `ConfigToExecCluster`.
+    /// The cluster data for a plugin with `provideClusterInfo`. Upstream: client-go rest/exec.go `ConfigToExecCluster`.
     private static func pluginInfo(_ cluster: Value, authority: [UInt8]?) -> Value {
         var info: Value = [:]
         for field in [
@@ -127,7 +127,7 @@ package struct RealKubeconfig: Sendable {
 
     private static func document(at path: String) throws(ClusterError) -> Value {
         let text = try Self.text(at: path)
-        // The reader's message is not shown, because it may quote a key.
+        // Do not show the parser's error message, because it may quote a key.
         guard let file = try? KubeconfigDocument(parsing: text).written,
             file["contexts"].array != nil
         else {
@@ -145,7 +145,7 @@ package struct RealKubeconfig: Sendable {
         }
     }
 
-    /// What `FIELD-data` holds, or else the file that `FIELD` names.
+    /// Returns the content of `FIELD-data`, or else the content of the file that `FIELD` names.
     private static func contents(_ field: String, of entry: Value, in folder: URL)
         throws(ClusterError) -> [UInt8]?
     {

@@ -8,7 +8,7 @@ import NIOPosix
 import NIOSSL
 import Synchronization
 
-/// A real API server. Each request opens a new connection, so no request can hit a stale one.
+/// A real API server. Each request opens a new connection, so no request can use a stale connection.
 final class RealServer: Sendable {
     /// What comes from the server.
     enum Event: Sendable {

@@ -11,7 +11,7 @@ struct RealCommand: Sendable {
 
     private enum Stream: UInt8 {
         case input, output, error, status, size
-        /// The stream whose number follows has ended; only in version 5.
+        /// Marks the end of the stream whose number follows. Only protocol version 5 has this marker.
         case end = 255
     }
 
@@ -77,8 +77,8 @@ struct RealCommand: Sendable {
     }
 }
 
-/// The ports of a real pod: a WebSocket for each connection. Stream 0 has the data and 1 the errors, and each
-/// begins with the port's number.
+/// Connects to a real pod's ports, with one WebSocket per connection. Stream 0 carries data, and
+/// stream 1 carries errors. Each stream begins with the port number.
 ///
 /// Upstream: kubernetes pkg/kubelet `cri/streaming/portforward/websocket.go`.
 struct RealPorts: PodPorts {

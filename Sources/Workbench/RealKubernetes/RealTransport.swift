@@ -9,10 +9,10 @@ struct RealTransport: APITransport {
     let server: RealServer
     let simulation: Simulation
 
-    /// How long the server may take to begin its answer to a command.
+    /// How long a command waits for the start of the server's response.
     private static let commandLimit = Duration.seconds(30)
-    /// How long the server may take to begin its answer when a goal is checked. The prompt waits
-    /// for that answer.
+    /// How long the check of a goal waits for the start of the server's response. The prompt is blocked during that
+    /// time.
     private static let peekLimit = Duration.seconds(6)
 
     /// Source: client-go rest/request.go, `maxRetries`.

@@ -12,12 +12,12 @@ import X509
 ///
 /// Upstream: Go's crypto/x509, `Certificate.Verify` and `VerifyHostname`.
 struct RealTrust: Sendable {
-    /// Nil for the system's authorities.
+    /// The trusted certificates, or nil to use the system's CAs.
     private let anchors: [Certificate]?
     /// `tls-server-name`, or else the host of the server's URL.
     let name: String
 
-    /// - Throws: If `authority` holds no certificate. If it is nil, the system's CAs are used.
+    /// - Throws: If `authority` holds no certificate. If `authority` is nil, the system's CAs are used.
     init(authority: [UInt8]?, name: String) throws {
         self.name = name
         anchors = try authority.map {

@@ -1,5 +1,5 @@
 /// Intervals for the learner's own editor.
 enum Defaults {
-    /// How often the files of the learner's own editor are looked at. Unit: real time.
+    /// How often, in real time, Kubarium checks whether the learner's editor has changed its open files.
     static let editorPoll: Duration = .milliseconds(50)
 }

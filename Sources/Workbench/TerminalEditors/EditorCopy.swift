@@ -3,12 +3,12 @@ import Machine
 import UserFiles
 import Userland
 
-/// A simulated machine's file in a private folder of the learner's machine, where a real editor can
-/// open it. What the editor writes there is passed on to the session while the editor still runs.
+/// A copy of a simulated machine's file, kept in a private folder on the learner's machine so that a real editor can
+/// open it. Saved changes are passed to the session while the editor is still running.
 final class EditorCopy {
     /// The path of the copy.
     let path: String
-    /// The file as the editor has saved it last.
+    /// The content that the editor last saved.
     private(set) var contents: [UInt8]
     private let request: EditRequest
     private let folder: PrivateFolder
@@ -33,8 +33,8 @@ final class EditorCopy {
         }
     }
 
-    /// Passes each changed file to the session. A file must be unchanged since the previous call,
-    /// because the editor may be in the middle of a write.
+    /// Passes each changed file to the session, but only once the file has stayed the same for two
+    /// consecutive calls, because the editor may be in the middle of a write.
     func takeWrites() {
         let before = seen
         seen = [:]
@@ -59,7 +59,7 @@ final class EditorCopy {
         }
     }
 
-    /// The folder's names without the swap files and backups of vi and Emacs.
+    /// The names of the files in the folder, without the swap files and backups of vi and Emacs.
     private var savedFiles: [String] {
         folder.names.filter {
             $0 == name || !$0.hasSuffix("~") && !$0.contains(/^\..*\.sw[a-z]$|^\.?#/)

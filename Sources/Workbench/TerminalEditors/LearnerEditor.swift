@@ -11,9 +11,9 @@ import Simulation
 
 /// The editor for a file of a simulated machine: the learner's own, if there is one.
 ///
-/// A file in the master's home is edited in the workspace folder, so that the editor finds the files beside it. Any
-/// other file is edited as an `EditorCopy`, as is one whose name is taken in that folder. Each write counts at once,
-/// however the editor ends.
+/// A file in the master's home is edited in the workspace folder, so that the editor finds neighboring files. Any other
+/// file, or a file whose name is already taken in that folder, is edited as an `EditorCopy`. Each save takes effect
+/// immediately, regardless of how the editor exits.
 package struct LearnerEditor: Sendable {
     package let workspace: Workspace?
     package let texts: Texts
@@ -27,8 +27,8 @@ package struct LearnerEditor: Sendable {
         self.texts = texts
     }
 
-    /// Returns the command line of the editor for `word`, or nil if none is installed. `nano` opens nano. Any other word opens `$VISUAL`, `$EDITOR` or vi; an empty
-    /// variable counts as unset.
+    /// Returns the command line of the editor for `word`, or nil if none is installed. `nano` opens nano. Any other
+    /// word opens `$VISUAL`, `$EDITOR` or vi. An empty variable is treated as unset.
     static func choose(
         _ word: String, environment: [String: String], isInstalled: (String) -> Bool
     ) -> String? {
@@ -41,7 +41,7 @@ package struct LearnerEditor: Sendable {
         return (word == "vim" ? ["vim", "vi"] : ["vi", "vim"]).first(where: isInstalled)
     }
 
-    /// Runs the learner's own editor, if there is one that can do what `request` asks for.
+    /// Runs the learner's own editor, if it is installed and can handle `request`.
     package func edit(_ request: EditRequest) -> InteractiveSession.OwnEditorResult {
         let choice = Self.choose(request.program, environment: environment) { name in
             (environment["PATH"] ?? "").split(separator: ":").contains { folder in
@@ -86,7 +86,7 @@ package struct LearnerEditor: Sendable {
         Screen.show(String(decoding: saved, as: UTF8.self) + "\n")
     }
 
-    /// Runs `editor` on the file; each of its writes counts when it happens.
+    /// Runs `editor` on the file. Each save takes effect immediately.
     private func edit(_ request: EditRequest, with editor: String) -> (
         contents: [UInt8], status: Int32
     ) {
@@ -113,10 +113,10 @@ package struct LearnerEditor: Sendable {
         return (copy.contents, status)
     }
 
-    /// Runs a command line on a file, in the file's folder; gives the exit code.
+    /// Runs the command line `editor` on `file`, in the file's folder, and returns the exit code.
     ///
-    /// `look` is called often while the editor runs, and once with `isLast` at its end, also if the terminal was
-    /// closed.
+    /// `look` is called often while the editor runs. It is called once with `isLast` when the
+    /// editor exits, even if the terminal was closed.
     private static func run(_ editor: String, on file: String, look: (_ isLast: Bool) -> Void)
         -> Int32
     {

@@ -68,7 +68,7 @@ extension EtcdctlSubcommand {
 
 /// What is typed, or piped in.
 private struct StandardInput: ByteSource {
-    /// Unit: bytes; what a pipe holds at once. Source: Linux pipe(7).
+    /// The capacity of a pipe, in bytes. Source: Linux pipe(7).
     private static let pieceBytes = 65_536
     let simulation: Simulation
 
@@ -90,7 +90,7 @@ private struct StandardInput: ByteSource {
     func closeReading() {}
 }
 
-/// The terminal, or whatever stands behind standard output and standard error.
+/// Writes to the real standard output or standard error.
 struct StandardSink: ByteSink {
     let handle: FileHandle
 
@@ -163,11 +163,11 @@ private struct RealMachine: EtcdctlMachine {
 
 /// The files of the machine that runs Kubarium.
 struct RealFiles: EtcdctlFiles {
-    /// The largest snapshot that is read. Unit: bytes. Source: etcd's default `--quota-backend-bytes`.
+    /// The largest snapshot that is read, in bytes. Source: etcd's default `--quota-backend-bytes`.
     private static let mostSnapshotBytes = 2 << 30
 
     func read(_ path: String) throws(EtcdctlFileError) -> [UInt8] {
-        // A device has no size to check, so it gets the usual limit.
+        // The size of a device cannot be checked, so the general file size limit applies.
         let limit = RealFile(path).isStream ? RealFile.mostBytes : Self.mostSnapshotBytes
         do { return try RealFile(path).read(limit: limit) } catch {
             throw EtcdctlFileError(reason: error.description)

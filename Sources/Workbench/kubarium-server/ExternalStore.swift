@@ -33,7 +33,7 @@ extension StoreOptions {
         } catch { throw Failure("--store: \(error)", code: 1) }
     }
 
-    /// Keeps other processes off the etcd until this one ends.
+    /// Locks the etcd against other processes until this process exits.
     private static func claim(
         _ store: String, with lock: EtcdLock, _ simulation: Simulation
     ) async throws(ClusterError) {

@@ -17,8 +17,8 @@ extension ServeCommand {
         if session.workspace != nil {
             Self.warn("--workspace has no effect on serve; your own kubectl reads your files")
         }
-        // Start the cluster's clock a few minutes in the past, because booting takes more simulated
-        // time than real time, and clients check certificates and ages against the real clock.
+        // Start the cluster's clock a few minutes in the past, so that it is not ahead of real time after the fast
+        // simulated boot. Clients check certificates and ages against the real clock.
         let cluster: Cluster
         var topology = try chosen.applied(to: session.topology)
         topology.etcdQuotaBytes = etcd.quotaBackendBytes

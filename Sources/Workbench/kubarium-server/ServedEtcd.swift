@@ -7,7 +7,7 @@ import Foundation
 import Gateway
 import PKI
 
-/// etcd of a cluster on real ports, one for each member, with the files for its clients.
+/// Serves a cluster's etcd on real ports, one for each member, and writes the files that its clients need.
 struct ServedEtcd {
     private let servers: [EtcdGRPCServer]
     private let folder: URL

@@ -3,8 +3,8 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// The HTTPS port of the API server, a kubelet or another component on the simulated network, for
-/// clients in pods and on hosts.
+/// The HTTPS port on which the API server, a kubelet or another component serves clients in pods
+/// and on hosts, over the simulated network.
 ///
 /// The listener carries bytes between connections and the server's pipeline, as the gateway does for
 /// real sockets. Components of the cluster use `ComponentTransport` or `KubeletDirectory` instead.
@@ -41,7 +41,7 @@ struct APIListener: Sendable {
                     certificateChain: certificateChain(), requestsClientCertificate: true))
         } catch {
             guard error == .notTLS else { return }
-            // Go's net/http answers plain HTTP on a TLS port with exactly this.
+            // Go's net/http sends exactly this response to plain HTTP on a TLS port.
             try? await connection.write(
                 "HTTP/1.0 400 Bad Request\r\n\r\n"
                     + "Client sent an HTTP request to an HTTPS server.\n")

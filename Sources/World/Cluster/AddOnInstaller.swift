@@ -37,7 +37,7 @@ struct AddOnInstaller: Sendable {
             ResourceCatalog.shared.resource(of: Self.kind(of: object)) == nil
         }
         for object in objects where !isCustom(object) { try await client.createIfMissing(object) }
-        // The server needs a moment until it serves a new kind.
+        // The API server needs a moment before it serves a new kind.
         if objects.contains(where: isCustom) {
             try await cluster.simulation.sleep(for: .seconds(1))
         }
@@ -46,7 +46,7 @@ struct AddOnInstaller: Sendable {
         }
     }
 
-    /// The add-ons that the cluster starts with, followed by their dependencies.
+    /// The add-ons that the cluster starts with, followed by the add-ons that they depend on.
     private func addOnNames() throws -> [String] {
         let named = cluster.topology.addOns + (cluster.topology.profile?.addOns ?? [])
         return try named
@@ -156,7 +156,7 @@ struct AddOnInstaller: Sendable {
         GroupVersionKind(apiVersion: object.text("apiVersion"), kind: object.text("kind"))
     }
 
-    /// Waits until every node is Ready and every pod of kube-system Running and ready.
+    /// Waits until every node is Ready and every pod in kube-system is Running and ready.
     ///
     /// - Throws: After `Defaults.bootLimit`, with a message that names what is not ready.
     func waitUntilUp() async throws {
@@ -170,10 +170,10 @@ struct AddOnInstaller: Sendable {
         }
     }
 
-    /// Waits a limited time until a restored cluster has restarted its pods, is up and has leaders.
+    /// Waits until a restored cluster has restarted its pods, is up, and has elected leaders.
     ///
-    /// Until then, pod statuses are from the previous run. The wait is limited because a cluster
-    /// that a learner has changed may never become fully ready.
+    /// Until then, pod statuses are from the previous run. The wait has a time limit, because a cluster that a learner
+    /// has changed may never become fully ready.
     private func waitForRecalled(since boot: SimulatedInstant) async throws {
         let client = cluster.client("owner", userAgent: "kubeadm/v1.36.2")
         let end = cluster.simulation.now.advanced(by: Defaults.recallLimit)
@@ -203,7 +203,7 @@ struct AddOnInstaller: Sendable {
         }
     }
 
-    /// Without nodes, the cluster counts as up when the `default` namespace has a service account.
+    /// Says that `default` has no service account; nil if it has one. A cluster without nodes needs only that to be up.
     private func missingAccount(_ client: KubeClient) async throws -> String? {
         let accounts = try await client.list(ServiceAccount.self, namespace: "default")
         return accounts.items.isEmpty ? "the namespace default has no service account" : nil
@@ -217,7 +217,7 @@ struct AddOnInstaller: Sendable {
         let nodes = try await client.list(Node.self).items.filter {
             names.contains($0.metadata.name)
         }
-        // The static pods, two CoreDNS pods, Calico's controller, and two DaemonSet pods on each node.
+        // Expect the static pods, two CoreDNS pods, Calico's controller, and two DaemonSet pods per node.
         let staticPods =
             (cluster.topology.etcdHosts.isEmpty ? 4 : 3) * cluster.topology.controlPlanes.count
         let expected = staticPods + 2 + 1 + 2 * cluster.nodes.count

@@ -15,7 +15,7 @@ import Userland
 
 /// The add-ons that a learner can install.
 package enum AddOns {
-    /// In the order in which `addons` lists them.
+    /// All add-ons, in the order in which `addons` lists them.
     package static let all: [AddOn] =
         [
             .ingressNginx, .metalLB, .nfsServer, .csiHostPath, .defaultStorageClass, .metricsServer,
@@ -61,7 +61,7 @@ package enum AddOns {
 extension AddOn {
     /// Returns this add-on with its manifest adapted to `topology`.
     package func fitting(_ topology: Topology) -> AddOn {
-        // A ready cluster has Calico's roles from the start.
+        // Only a stacked cluster needs Calico's roles in the manifest. Other clusters have those roles from the start.
         guard name == "calico", topology.isStacked else { return self }
         return with(manifest: KubeadmObjects.access(ofAddOn: name) + manifest())
     }

@@ -18,9 +18,9 @@ package protocol ClientBridge: Sendable {
     func pause(for duration: Duration)
     /// Never blocks. Output for a call that has ended is dropped.
     func send(_ output: CallOutput, to call: Int)
-    /// Ends the calls up to `last` after their cluster has shut down. A watch receives `status` first.
+    /// Ends the calls numbered up to `last`, because their cluster has shut down. A watch receives `status` first.
     func endCalls(upTo last: Int, with status: Status)
-    /// Posts `body` to a webhook on the learner's machine, and blocks until the answer or the target's timeout.
+    /// Posts `body` to a webhook on the learner's machine, and blocks until it answers or the call times out.
     func askWebhook(_ body: [UInt8], at target: WebhookTarget) -> Result<[UInt8], WebhookFailure>
 }
 
@@ -62,7 +62,7 @@ package enum CallOutput: Sendable {
     case outcome(RemoteSession.Outcome)
     case end
 
-    /// The form of `APIResponse.Body` without the references to objects inside the simulation.
+    /// Like `APIResponse.Body`, but without references to objects inside the simulation.
     package enum Body: Sendable {
         case bytes([UInt8])
         case watch, stream, ports
@@ -113,7 +113,7 @@ package struct OutsideRequest: Sendable, Hashable, Codable {
         body = request.body.encoded
     }
 
-    /// The same request as an `APIRequest`.
+    /// This request, converted to an `APIRequest`.
     package var request: APIRequest {
         let (path, query) = URLQuery.split(target)
         return APIRequest(

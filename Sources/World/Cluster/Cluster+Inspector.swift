@@ -4,7 +4,7 @@ import PKI
 import Simulation
 
 extension Cluster {
-    /// The folder with the programs and credentials that goals and hidden scripts use.
+    /// The folder that holds the programs and credentials for goals and hidden scripts.
     package static let administratorFolder = "/.inspector"
 
     private static let notesFolder = administratorFolder + "/notes"
@@ -19,7 +19,7 @@ extension Cluster {
         }
     }
 
-    /// Returns `master` with a private copy of its files, and the environment variables to use on it.
+    /// Returns a copy of `master` that has private files, and the environment variables to use on that copy.
     /// The copy has unmodified kubectl and etcdctl programs and the administrator's credentials.
     ///
     /// A user's changes to `~/.kube/config`, PATH or those programs do not affect a command that

@@ -18,7 +18,7 @@ extension Topology {
         AdmissionRegistry.problem(enable: enableAdmissionPlugins, disable: disableAdmissionPlugins)
     }
 
-    /// What is wrong with the token file; nil if nothing is.
+    /// An error message if the token file is invalid; otherwise nil.
     package var tokenFileProblem: String? {
         do { _ = try TokenFileAuthenticator(tokenFile ?? "") } catch { return error.description }
         return nil

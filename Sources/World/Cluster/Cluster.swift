@@ -15,7 +15,7 @@ package import Simulation
 import UserFiles
 import Userland
 
-/// A whole Kubernetes cluster: the only place that knows all components.
+/// A whole Kubernetes cluster. This is the only type that knows all components.
 ///
 /// ```
 ///   topology ──▶ keys ──▶ hosts (files, network) ──▶ kubelets
@@ -33,10 +33,10 @@ package final class Cluster: Sendable {
     /// Set if the cluster is stored and has a `ClusterSecret`.
     let keyReplacement: KeyReplacement?
     package let network: SimulatedNetwork
-    /// The control plane's etcd, whose data outlives its container. It is never started if etcd has
-    /// several members.
+    /// The control plane's etcd, whose data outlives its container. This member is never started in a cluster that has
+    /// several etcd members.
     package let store: EtcdMember
-    /// The etcd of several members; nil if there is one.
+    /// The multi-member etcd; nil if etcd has a single member.
     package let etcdGroup: EtcdGroup?
     /// The members of `etcdGroup` that are pods.
     let stackedEtcd: StackedEtcd?
@@ -49,18 +49,18 @@ package final class Cluster: Sendable {
     /// Set if requests go to a real Kubernetes cluster. In that case no simulated machine is started.
     package let real: RealLink?
     package let images: ImageRegistry
-    /// In the order of `Topology.machines`.
+    /// The machines, in the order of `Topology.machines`.
     private let hosts: Confined<[ClusterNode]>
     private let positions: [String: Int]
     /// The running API servers and their machines' names, in the order in which they became ready.
     let servers: Confined<[(host: String, server: APIServerProcess)]>
     /// The controller managers that are currently leaders, for `draw loop`.
     let controllerManagers: Confined<[ControllerManagerProcess]>
-    /// The components that can be actors in a race, and the instances that replace them.
+    /// The components that can be actors in a race, and the instances that replace those components during a race.
     package let actors: ActorRegistry
-    /// The trace recorder that the API servers share, if there are several.
+    /// The trace recorder that the API servers share, if the cluster has several API servers.
     let sharedTraces: TraceRecorder?
-    /// Settings that the cluster's programs and objects use, but that Kubarium does not simulate.
+    /// The settings that the cluster's programs or objects use, but that Kubarium does not simulate.
     package let settingNotes: SettingNotes
     let serverTrust: ServerTrust
     let kubectlMemory: KubectlMemory
@@ -68,7 +68,7 @@ package final class Cluster: Sendable {
     let outside: OutsideWorld
     /// Woken when the control plane's etcd has started.
     let etcdStarts: WaitQueue
-    /// How often the data of `store` have been replaced.
+    /// How many times the data in `store` has been replaced.
     let storeReplacements: Confined<Int>
     private let webhookSlot: Confined<ClusterWebhooks?>
     private let directory: String?
@@ -203,7 +203,7 @@ package final class Cluster: Sendable {
     /// Whether a data folder keeps the machines' files.
     package var keepsDisks: Bool { directory != nil }
 
-    /// Nil without a data folder, and before `boot`.
+    /// The saved disks. Nil before `boot`, or if the cluster has no data folder.
     var disks: KeptDisks? {
         get { diskSlot.value }
         set { diskSlot.value = newValue }
@@ -212,7 +212,7 @@ package final class Cluster: Sendable {
     /// The machines that the cluster starts with.
     package var nodes: [ClusterNode] { Array(hosts.value.prefix(topology.nodes.count)) }
 
-    /// The nodes, and the machine that has not joined at the start.
+    /// The nodes, plus the machine that is not part of the cluster at start-up.
     package var machines: [ClusterNode] { hosts.value }
 
     /// The machine on which the learner's terminal runs.
@@ -239,7 +239,7 @@ package final class Cluster: Sendable {
             .server
     }
 
-    /// The machines whose API server answers, and reaches an etcd that has a leader.
+    /// The machines whose API server is answering requests and can reach an etcd that has a leader.
     package var servingMachines: [ClusterNode] {
         let names = servers.value.filter(\.server.followsStore).map(\.host)
         return names.compactMap { positions[$0] }.sorted().map { machines[$0] }
@@ -294,7 +294,7 @@ package final class Cluster: Sendable {
             simulation: simulation, userAgent: userAgent)
     }
 
-    /// An administrator's client that keeps its access whatever a user changes.
+    /// An administrator's client. No change that a user makes can revoke this client's access.
     package var admin: KubeClient {
         let userAgent = "kubectl/v1.36.4"
         return real.map { KubeClient(transport: $0, simulation: simulation, userAgent: userAgent) }
@@ -307,9 +307,9 @@ package final class Cluster: Sendable {
     /// pods of kube-system.
     package typealias BootProgress = @Sendable (_ done: Int, _ total: Int) -> Void
 
-    /// Starts all nodes and runs the simulation until every node is Ready and every pod in
-    /// kube-system is Running. A restored cluster waits at most a minute for that, and starts even
-    /// if its control plane does not (see `startNotes`).
+    /// Starts all nodes and runs the simulation until every node is Ready and every pod in kube-system is Running. A
+    /// restored cluster waits at most a minute for that. Its boot succeeds even if its control plane does not start
+    /// (see `startNotes`).
     ///
     /// The machines' files at the time of this call are the baseline. The changes stored in a data
     /// folder are applied on top of them.
@@ -330,7 +330,7 @@ package final class Cluster: Sendable {
         let boot = simulation.now
         let hasPods = reboot.recallPods(try reboot.keptPods())
         try disks?.restorePods()
-        // Restored files can break the control plane, so they count as a reboot even without stored pods.
+        // Restored files can break the control plane, so treat this start as a reboot even if no pods are stored.
         let isReboot = hasPods || disks?.hasChangedFiles == true
         try outside.start()
         if let external {
@@ -354,7 +354,7 @@ package final class Cluster: Sendable {
         }
     }
 
-    /// Removes the master's control plane files, and gives it a kubeconfig for the real cluster.
+    /// Removes the master's control plane files, and gives the master a kubeconfig for the real cluster.
     private func leadMaster(to real: RealCluster) throws(ClusterError) {
         do {
             try controlPlane.files.removeAll("/etc/kubernetes")
@@ -367,7 +367,7 @@ package final class Cluster: Sendable {
 
     func addStartNote(_ note: String) { notes.value.append(note) }
 
-    /// Saves the disks, releases the data folder, and ends the simulation so that all can be freed.
+    /// Saves the disks, releases the data folder, and ends the simulation so that its memory can be freed.
     ///
     /// Nothing that programs do while they exit is written to the data folder or a journal.
     ///

@@ -13,7 +13,7 @@ package struct ClusterOptions: Hashable, Sendable {
 
     package var isEmpty: Bool { lists.isEmpty }
 
-    /// Sets an option to names that are separated by commas.
+    /// Sets an option from a comma-separated list of names.
     package mutating func set(_ name: Name, to list: String?) {
         let names = list?.split(separator: ",").map(String.init) ?? []
         lists[name] = names.isEmpty ? nil : names

@@ -15,20 +15,20 @@ package struct ClusterPKI: Sendable {
     package let etcdAuthority: CertificateAuthority
     package let frontProxyAuthority: CertificateAuthority
     package let serviceAccountKey: SignedTokenKey
-    /// Signs Kubarium's own identities. If kubeadm can replace `authority` (`Topology.isStacked`),
-    /// this is a separate CA that every API server trusts.
+    /// The CA that signs Kubarium's own identities. If kubeadm can replace `authority`
+    /// (`Topology.isStacked`), this is a separate CA that every API server trusts.
     let ownAuthority: CertificateAuthority
-    /// Kubarium's own client certificate for etcd. It is valid as long as its CA.
+    /// Kubarium's own client certificate for etcd. It expires together with its CA.
     let etcdOwner: Identity
     private let owner: Identity
-    /// The certificates of the first control-plane node, and of all kubelets.
+    /// The certificates for all kubelets and for the first control-plane node.
     private let ready: [Place: Identity]
     private let firstNode: String
-    /// Keyed by machine name; empty if etcd runs in pods.
+    /// The etcd members' identities, by machine name. Empty if etcd runs in pods.
     private let etcdMembers: [String: Identity]
 
-    /// `birth` is the simulation of the cluster's first run: the CAs and the service account key
-    /// come from `secret`, or else from `birth`. All other certificates are issued at the current time.
+    /// `birth` is the simulation of the cluster's first run. The CAs and the service account key are derived from
+    /// `secret`, or from `birth` if `secret` is nil. All other certificates are issued at the current time.
     package init(
         topology: Topology, simulation: Simulation, birth: Simulation, secret: ClusterSecret?
     ) throws(PKIError) {
@@ -94,7 +94,7 @@ package struct ClusterPKI: Sendable {
     /// The certificate that the etcd member on `host` presents to clients and to other members.
     package func etcdMember(_ host: String) -> Identity? { etcdMembers[host] }
 
-    /// `name` is that of a kubeconfig, such as `admin`, or `owner`, which is Kubarium's own.
+    /// Returns a client identity. `name` is a kubeconfig's name, such as `admin`, or `owner` for Kubarium itself.
     package func client(_ name: String) -> Identity? {
         name == "owner" ? owner : identity(name + ".conf", on: firstNode)
     }

@@ -9,7 +9,7 @@ package enum ClusterStorage: Sendable {
     case directory(String)
     /// A real etcd, which the cluster's API server uses instead of its own.
     case external(ExternalStore)
-    /// Nothing is simulated but the master's shell, whose kubectl talks to real Kubernetes.
+    /// A real Kubernetes cluster. Only the master's shell is simulated, and its kubectl talks to that cluster.
     case real(RealCluster)
 
     /// Whether the cluster's data outlives the session. A replay cannot rebuild such a cluster.

@@ -4,7 +4,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// Calls admission webhooks for the API server, from its host over the simulated network.
+/// Calls admission webhooks on behalf of the API server. Calls leave the server's host over the simulated network.
 ///
 /// A Service is reached at its cluster IP, as upstream does. Its certificate must be for
 /// `NAME.NAMESPACE.svc` and signed by a CA in the webhook configuration. A URL is outside the

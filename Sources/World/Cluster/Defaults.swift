@@ -2,7 +2,7 @@ import Simulation
 
 /// Limits and timeouts of this module.
 enum Defaults {
-    /// How long certificates of the simulated Internet are valid: as long as their CA.
+    /// How long the certificates of the simulated Internet are valid. This equals the lifetime of their CA.
     static let publicLifetime: Duration = .hours(24 * 3650)
     /// How much simulated time a new cluster may take to start.
     static let bootLimit: Duration = .minutes(10)
@@ -12,12 +12,12 @@ enum Defaults {
     ///
     /// Upstream: kubernetes client-go/transport/cache.go, the dialer's timeout.
     static let dialTimeout: Duration = .seconds(30)
-    /// How long a machine takes to reboot; for a restored cluster, counted from the last time
-    /// recorded in the data directory.
+    /// How long a machine takes to reboot. For a restored cluster, the reboot starts at the last
+    /// time recorded in the data directory.
     static let rebootTime: Duration = .seconds(30)
     /// How long a restored cluster waits for its pods.
     static let recallLimit: Duration = .seconds(60)
-    /// Unit: bytes; a data folder stores files in blocks, and writes only those that change.
+    /// The block size in bytes. A data folder stores files in blocks, and writes only the blocks that change.
     static let keptBlockBytes = 32 << 10
     /// The directory of the master that `--workspace` mirrors.
     static let home = "/root"
@@ -29,7 +29,7 @@ enum Defaults {
     static let etcdDialTimeout: Duration = .seconds(20)
     /// How long an API server waits for etcd during one request.
     static let requestLimit: Duration = .minutes(1)
-    /// The most nodes that get a pod CIDR. Unit: nodes.
+    /// The maximum number of nodes that get a pod CIDR.
     static let podRangesMax = 1024
     /// How often a cluster on a real etcd saves its current time in that etcd.
     static let worldRecordInterval: Duration = .minutes(1)

@@ -43,7 +43,7 @@ package struct Profile: Hashable, Sendable {
     private var isBare = false
     private var version: KubernetesVersion?
     private var cpus: Int?
-    /// Unit: bytes.
+    /// The memory of each machine, in bytes.
     private var memory: Int?
     private var network: ProfileNetwork?
     private(set) var taintsControlPlane = true
@@ -52,12 +52,12 @@ package struct Profile: Hashable, Sendable {
     private(set) var defaultStorageClass: String?
     private(set) var addOns: [String] = []
     private(set) var age = Duration.zero
-    /// Each object of a namespaced kind has its namespace set.
+    /// The initial objects. Each object of a namespaced kind has its namespace set.
     private(set) var objects: [Value] = []
 
-    /// The upper limit for `age`. The cluster has to run that long before the first prompt.
+    /// The upper limit for `age`. The cluster has to run for the whole `age` before the first prompt.
     private static let greatestAge = Duration.hours(48)
-    /// The maximum size of a profile. Unit: bytes.
+    /// The maximum size of a profile, in bytes.
     private static let greatestSize = 1 << 20
 
     /// - Throws: If the profile is invalid. The message names the mistake.

@@ -1,8 +1,7 @@
 package import Phrases
 import Simulation
 
-/// How a sync by a learner's program has ended. The program's controller attaches it to the history,
-/// where `why` finds it.
+/// The outcome of a sync by a learner's program. The program's controller adds the report to the history for `why`.
 package struct ProgramReport: History.Report {
     package let problem: Phrase?
     package let writeError: String?

@@ -3,7 +3,7 @@ import API
 import PodNetwork
 import Simulation
 
-/// What the port of `kubectl proxy` offers to another kubectl, which sends whole messages instead of bytes.
+/// The interface that `kubectl proxy`'s port offers to another kubectl, which sends whole messages instead of bytes.
 struct ProxyPort: Sendable {
     /// The machine or pod on which the proxy runs.
     let host: String

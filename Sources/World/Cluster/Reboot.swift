@@ -14,8 +14,8 @@ import UserFiles
 ///                                                  │
 ///           kubelets: new sandboxes, containers once more, RESTARTS + 1, same pods
 /// ```
-/// On real machines the container runtime finds its containers on its own disk. Here the runtimes are
-/// told what the pods' last statuses say. `KeptDisks` restores the machines' files, images and logs.
+/// On a real machine, the container runtime finds its containers on its own disk. Here, each runtime gets them from the
+/// pods' last statuses. `KeptDisks` restores the machines' files, images and logs.
 struct Reboot {
     let cluster: Cluster
 
@@ -53,7 +53,7 @@ struct Reboot {
             containers.filter { $0.name == entry.name }.flatMap { Self.lives(of: entry, $0) }
         }
         guard !recalled.isEmpty else { return }
-        // A static pod's UID is its hash. The mirror pod has a different UID from the API server.
+        // A static pod's UID is its hash. The API server assigns a different UID to the mirror pod.
         let uid = pod.metadata.annotations["kubernetes.io/config.mirror"] ?? pod.metadata.uid
         var config = CRI.PodSandboxConfig(
             name: pod.metadata.name, namespace: pod.metadata.namespace, uid: uid,
@@ -63,12 +63,12 @@ struct Reboot {
         node.podDirectories.recall(pod, uid: uid)
     }
 
-    /// The runs of one container that its status records: the latest run and the one before.
+    /// Returns the container runs that a container's status describes: the latest run and the previous run.
     private static func lives(
         of entry: ContainerStatus, _ container: Container
     ) -> [PersistedContainer] {
         var lives: [PersistedContainer] = []
-        // A container that waits for its next start has its last run in `lastState`.
+        // If a container is waiting to restart, its latest run is in `lastState`.
         let waits = entry.state.running == nil && entry.state.terminated == nil
         // A run that `RestartAllContainers` has removed has no ID, and is not on the disk.
         if let last = entry.lastState.terminated, last.value["containerID"] != nil {
@@ -114,8 +114,8 @@ struct Reboot {
 extension Cluster {
     /// The simulation for a cluster: a new one, or one that continues from `storage`.
     ///
-    /// Its clock never starts before the latest time in the storage, or objects would be from the
-    /// future. Its random values differ from those of earlier runs.
+    /// The simulation's clock never starts before the latest time in the storage, because objects
+    /// would then have future timestamps. Its random values differ from those of earlier runs.
     ///
     /// With `needsRealSecrets`, the cluster's keys and tokens are not derived from `seed`. A stored
     /// cluster that already has such keys keeps them.
@@ -182,9 +182,9 @@ extension Cluster {
         return (etcd, record)
     }
 
-    /// The simulation in which the cluster's CAs were created, so that all runs have the same CAs.
+    /// Returns the simulation in which the cluster's CAs were created, so that every run gets the same CAs.
     ///
-    /// A folder that was restored from a snapshot already has an origin at its first run.
+    /// `origin` may predate a folder's first use, if that folder was restored from a snapshot.
     static func originalSimulation(_ origin: DiskOrigin, _ simulation: Simulation) -> Simulation {
         let isNow = origin.seed == simulation.seed && origin.start == simulation.now
         return isNow ? simulation : Simulation(seed: origin.seed, start: origin.start)

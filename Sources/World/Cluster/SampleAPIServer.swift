@@ -14,8 +14,8 @@ import Simulation
 /// ```
 /// APIService v1alpha1.wardle.example.com ─▶ Service ─▶ pod: sample-apiserver ─▶ etcd (localhost)
 /// ```
-/// It is this project's own API server with other resources: flunders, which have a namespace, and
-/// fischers, which have none.
+/// The program is this project's own API server with different resources: namespaced flunders and
+/// cluster-scoped fischers.
 ///
 /// Differs: the sample API server does not serve `v1beta1`, and leaves authorization to the API
 /// server in front of it.
@@ -70,7 +70,7 @@ struct SampleAPIServer: Sendable {
         return PEM.decode(String(decoding: text, as: UTF8.self), type: "CERTIFICATE")
     }
 
-    /// The front proxy's CA. Reading it requires a binding to the role that allows this.
+    /// Reads the front proxy's CA. The service account must be bound to the role that allows this read.
     private func frontProxyAuthorities() async throws -> [[UInt8]] {
         do {
             let found = try await client.value("GET", Self.authentication)

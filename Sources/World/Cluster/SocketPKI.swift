@@ -11,7 +11,7 @@ package struct SocketPKI: Sendable {
     package let authority: SocketAuthority
     package let etcdAuthority: SocketAuthority
     package let apiServer: Identity
-    /// A member of `system:masters`, for a kubeconfig.
+    /// A client identity in the group `system:masters`, for use in a kubeconfig.
     package let admin: Identity
     package let etcdServer: Identity
     package let etcdClient: Identity

@@ -1,6 +1,6 @@
 import Etcd
 
-/// Checks that the client of a real etcd with authentication has the permissions a cluster needs.
+/// Checks that the client has the permissions that a cluster needs, on a real etcd with authentication enabled.
 ///
 /// The check runs before the first write. Without it, a missing permission would only show as a
 /// cluster that does not start.
@@ -42,7 +42,7 @@ struct StoreAccess {
     /// - Throws: If a permission is missing. The message names it.
     func check() async throws(ClusterError) {
         for need in Need.allCases {
-            // etcd checks permissions for both branches of a transaction. This one never writes.
+            // etcd checks permissions for both branches of a transaction, so the probe need not really write.
             var read = RangeRequest(need.range)
             read.countOnly = true
             var probe = TransactionRequest(success: [.range(read)])

@@ -12,9 +12,9 @@ struct SystemImages {
         var image: String
         /// The image's programs. The first is the entrypoint.
         var programs: [String]
-        /// Unit: bytes.
+        /// The image's size, in bytes.
         var size: Int
-        /// Other tags that pods use. They all run the same program.
+        /// Other tags of this image that pods use. All tags run the same program.
         var otherTags: [String] = []
         /// The Kubernetes version, if the programs are part of Kubernetes.
         var version: String?

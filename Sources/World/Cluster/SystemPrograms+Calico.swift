@@ -9,7 +9,7 @@ import Proxy
 import Simulation
 import Userland
 
-/// The program that sets up a node's pod network.
+/// Calico's program, which sets up a node's pod network.
 extension SystemPrograms {
     /// Writes the node's CNI configuration at each start, then enforces the network policies.
     static func runCalicoNode(_ cluster: Cluster, _ process: Process) async throws {
@@ -22,7 +22,7 @@ extension SystemPrograms {
         ).run()
     }
 
-    /// Calico takes its pool from kubeadm's configuration, and turns forwarding on by itself.
+    /// Calico takes its address pool from kubeadm's configuration, and turns forwarding on by itself.
     private static func admit(_ node: ClusterNode, _ cluster: Cluster) throws {
         let map = cluster.apiServer?.registry.cached(
             ConfigMap.resource, namespace: "kube-system", name: "kubeadm-config")

@@ -22,10 +22,10 @@ import Userland
 
 /// The programs of the cluster's own images: each runs one component until it is killed.
 enum SystemPrograms {
-    /// What hosts have installed beyond the standard programs.
+    /// The programs that hosts have in addition to the standard programs.
     static let tools = NodePrograms.portable + [("helm", HelmProgram())]
 
-    /// What both hosts and containers can run.
+    /// The programs that both hosts and containers can run.
     static let common = {
         var catalog = StandardPrograms.catalog
         for (name, program) in tools + DatabasePrograms.all { catalog[name] = program }
@@ -34,7 +34,7 @@ enum SystemPrograms {
         return catalog
     }()
 
-    /// What containers can run: the standard programs and the components of `cluster`.
+    /// Returns the programs that containers can run: the standard programs and the components of `cluster`.
     static func catalog(of cluster: Cluster) -> ProgramCatalog {
         var catalog = common
         for (name, body) in bodies {
@@ -130,7 +130,7 @@ enum SystemPrograms {
         await cluster.simulation.waitUntilCancelled()
     }
 
-    /// A client with the pod's own service account, as client libraries make it in a pod.
+    /// Returns a client that uses the pod's service account, like a client library's in-cluster configuration.
     ///
     /// kube-proxy connects to the server's own address (`direct`), because the Service address
     /// works only after kube-proxy has started.

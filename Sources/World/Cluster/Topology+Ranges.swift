@@ -1,7 +1,7 @@
 package import Encoding
 import PodNetwork
 
-/// Address ranges and rules that differ from the default cluster's, for clients' test setups.
+/// Non-default address ranges and authorization modes, which outside clients need for their test setups.
 extension Topology {
     /// The machines' network. The pod and Service ranges must not overlap it.
     private var machineNetwork: IPv4Block {

@@ -14,8 +14,8 @@ package struct Topology: Sendable {
         package var isControlPlane: Bool
         /// The node's block of pod addresses.
         package var podBlock: IPv4Block
-        /// How many addresses of the block are skipped before the first pod gets one: the default
-        /// cluster is modelled on one that had run pods before.
+        /// How many addresses of the block are skipped before the first pod gets one. The default
+        /// cluster is modelled on a cluster that had already run pods.
         package var podOffset: Int
     }
 
@@ -36,9 +36,9 @@ package struct Topology: Sendable {
     /// pods stay as they were written. Kubernetes' integration tests run this way.
     package var hasNodes = true
     var hardware = SimulatedMachine.Hardware()
-    /// How many members etcd has: one, in a pod of the master, or several, on machines beside it.
+    /// The number of etcd members. A single member runs in a pod on the master; several run on separate machines.
     package var etcdMembers = 1
-    /// etcd's storage quota; nil for etcd's default. Unit: bytes.
+    /// etcd's storage quota in bytes; nil for etcd's default.
     package var etcdQuotaBytes: Int64?
     package var podNetwork = IPv4Block(IPv4Address(10, 244, 0, 0), prefixLength: 16)
     package var serviceNetwork = IPv4Block(IPv4Address(10, 96, 0, 0), prefixLength: 12)
@@ -63,7 +63,7 @@ package struct Topology: Sendable {
     package var authorizationModes = ["Node", "RBAC"]
     /// The content of the API server's `--token-auth-file`; nil if there is no such file.
     package var tokenFile: String?
-    /// The hosts' time zone, Asia/Shanghai. Unit: seconds east of UTC.
+    /// The hosts' time zone (Asia/Shanghai), in seconds east of UTC.
     package var hostSecondsFromUTC = 8 * 3600
 
     /// The default cluster: one master, two workers.
@@ -103,7 +103,7 @@ package struct Topology: Sendable {
             index < 50
             ? IPv4Address(192, 168, 2, UInt8(204 + index))
             : IPv4Address(192, 168, UInt8(clamping: 3 + index / 200), UInt8(10 + index % 200))
-        // Each of the first 50 pod blocks starts its own /24. The other blocks fill a second /16.
+        // Each of the first 50 pod blocks is at the start of a separate /24. The other blocks fill a second /16.
         let block =
             index < 50
             ? IPv4Address(10, 244, UInt8(index), 0)
@@ -113,7 +113,7 @@ package struct Topology: Sendable {
             podBlock: IPv4Block(block, prefixLength: 26), podOffset: 1)
     }
 
-    /// The nodes, then the spare machine and the load balancer's.
+    /// The nodes, followed by the spare machine and the load balancer's machine.
     package var machines: [Node] { nodes + [spareMachine, balancer].compactMap(\.self) }
 
     /// One more machine for `kubeadm join`, if the cluster has room for it.
@@ -128,8 +128,8 @@ package struct Topology: Sendable {
     /// Whether the cluster needs wider address ranges and higher limits than kubeadm's defaults.
     package var isLarge: Bool { nodes.count > 50 }
 
-    /// The CPU request of a system pod for which kubeadm or Calico requests `millicores`. On
-    /// machines with fewer than four CPUs it is divided by five, to leave room for other pods.
+    /// Returns a system pod's CPU request, given the `millicores` that kubeadm or Calico requests. On machines with
+    /// fewer than four CPUs, the request is divided by five to leave room for other pods.
     package func systemRequest(_ millicores: Int) -> String {
         "\(hardware.cpus < 4 ? millicores / 5 : millicores)m"
     }
@@ -140,7 +140,7 @@ package struct Topology: Sendable {
     /// How many nodes `kubectl get nodes` shows.
     package var nodeCount: Int { hasNodes ? nodes.count : 0 }
 
-    /// The machines of an etcd of several members: `etcd1` at 192.168.2.211 and so on.
+    /// The machines of a multi-member etcd: `etcd1` at 192.168.2.211, and so on.
     package var etcdHosts: [EtcdHost] {
         guard etcdMembers > 1 else { return [] }
         return (1...etcdMembers).map { number in
@@ -173,7 +173,7 @@ package struct Topology: Sendable {
         return nil
     }
 
-    /// `HOST:PORT` of the load balancer that a ready cluster has in front of its API servers.
+    /// `HOST:PORT` of the load balancer in front of the API servers; nil if there is none, or the machines are bare.
     var controlPlaneEndpoint: String? { isBare ? nil : balancer.map { "\($0.name):\(apiPort)" } }
 
     /// Where clients find the API, as kubeconfigs name it: `https://192.168.2.204:6443`.

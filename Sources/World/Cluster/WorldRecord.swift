@@ -63,7 +63,7 @@ struct WorldRecord: Hashable {
         from etcd: any EtcdService, _ store: ExternalStore, _ simulation: Simulation
     ) async throws(ClusterError) -> WorldRecord? {
         try await StoreAccess(etcd: etcd, store: store).check()
-        // Read before the claim, because the claim writes. Read again to see concurrent changes.
+        // Read before claiming the etcd, because the claim writes. Read again afterwards to see concurrent changes.
         _ = try await find(in: etcd, store)
         try await store.claim(simulation)
         return try await find(in: etcd, store)

@@ -9,9 +9,9 @@ package import Phrases
 /// try    kubectl describe quota small
 /// ```
 package struct Conclusion: Sendable {
-    /// Order: from the object that was asked about down to the one with the fault.
+    /// The symptoms, ordered from the object that the user asked about to the object with the fault.
     private var symptoms: [Phrase]
-    /// Nil if nothing is wrong.
+    /// The root cause; nil if nothing is wrong.
     package let cause: Phrase?
     /// A command that shows the cause.
     private let command: String?
@@ -23,17 +23,17 @@ package struct Conclusion: Sendable {
     private static let height = 5
     /// The maximum width of a line in columns, including `indent`.
     private static let width = 80
-    /// The columns in front of a line's text.
+    /// The number of columns before a line's text.
     private static let indent = 7
 
-    /// Something is wrong, for the reason `cause`.
+    /// Creates a conclusion that reports a fault with the given `cause`.
     init(_ cause: Phrase, see command: String? = nil) {
         symptoms = []
         self.cause = cause
         self.command = command
     }
 
-    /// Nothing is wrong, and `state` describes the object.
+    /// Creates a conclusion that reports no fault. `state` describes the object.
     init(fine state: Phrase) {
         symptoms = [state]
         cause = nil
@@ -53,8 +53,8 @@ package struct Conclusion: Sendable {
     /// This conclusion if it has a cause; otherwise nil.
     var fault: Conclusion? { cause == nil ? nil : self }
 
-    /// At most five lines. Space is given first to the cause, then to the first symptom, the
-    /// command, and the symptoms that are nearest to the cause.
+    /// Formats the conclusion in at most five lines. The cause has the highest priority, followed by the first symptom,
+    /// the command, and the symptoms that are nearest to the cause.
     package func lines(in language: Language) -> [String] {
         var left = Self.height - min(1, symptoms.count)
         func take(_ phrase: Phrase, cutting: Bool) -> [String] {

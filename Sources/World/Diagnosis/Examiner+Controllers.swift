@@ -6,7 +6,7 @@ import Encoding
 import Phrases
 import Simulation
 
-/// Controllers that do not do their work: those that are switched off, and a learner's programs.
+/// Diagnoses controllers that do not do their work: disabled controllers, and a learner's programs.
 extension Examiner {
     private static let controllers: [Item.Kind: ControllerName] = [
         .deployment: .deployment, .replicaSet: .replicaset, .statefulSet: .statefulset,
@@ -44,7 +44,7 @@ extension Examiner {
             see: "grep controllers /etc/kubernetes/manifests/kube-controller-manager.yaml")
     }
 
-    /// The items of all flags `--controllers` in `command`, or the flag's default.
+    /// Returns the items of every `--controllers` flag in `command`, or the flag's default.
     private static func controllerList(in command: [String]) -> [String] {
         let words = command.flatMap { $0.split(separator: "=", maxSplits: 1) }
         let values = zip(words, words.dropFirst()).filter { $0.0 == "--controllers" }.map(\.1)

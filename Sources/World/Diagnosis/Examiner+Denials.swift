@@ -7,7 +7,7 @@ import Phrases
 
 /// Security settings that keep a container's server from starting.
 extension Examiner {
-    /// The operation that was denied in the latest run of the container `name` that is in `state`.
+    /// Explains a denied operation in the container `name`. Examines the latest run whose state is `state`.
     func denialFault(of name: String, in pod: Item, _ state: CRI.ContainerState) -> Conclusion? {
         let runs = reader.containers(of: pod).filter { $0.name == name && $0.state == state }
         guard let run = runs.max(by: { $0.createdAt < $1.createdAt }),

@@ -55,7 +55,8 @@ extension Examiner {
                 "网络把 \(names) 与 etcd 的多数派隔开了。发往那里或遇上选举的调用会超时。"), see: "draw raft")
     }
 
-    /// Why the load balancer leads to no API server although one works; nil if there is none, or it is not the cause.
+    /// Explains why the load balancer reaches no API server, although an API server is working. Nil
+    /// if there is no balancer, or if the balancer is not at fault.
     var balancerFault: Conclusion? {
         guard let machine = cluster.topology.balancer.flatMap({ cluster.node($0.name) }),
             let passes = machine.passesConnectionsOn,
@@ -70,7 +71,7 @@ extension Examiner {
             see: "ssh \(name) systemctl status haproxy")
     }
 
-    /// The machine to look at for `component`: one on which it runs, or else one that has its manifest.
+    /// Returns the machine to examine for `component`: a machine that runs it, or else one that has its manifest.
     package func machine(of component: Component) -> ClusterNode {
         guard cluster.topology.isStacked else { return cluster.controlPlane }
         let path = "\(Self.manifests)/\(component.rawValue).yaml"
@@ -180,7 +181,7 @@ extension Examiner {
             see: "heal")
     }
 
-    /// What keeps the node of `pod` from running it or reporting on it; nil if nothing does.
+    /// Explains why the pod's node cannot run the pod or report its status; nil if the node works.
     func nodeFault(of pod: Item) -> Conclusion? {
         let name = pod.spec.text("nodeName")
         if name.isEmpty { return nil }
@@ -213,7 +214,7 @@ extension Examiner {
             && machine.runtime.isServing && cutFault(machine) == nil
     }
 
-    /// A fault in the control plane of `node`, if the cluster has several and the machine itself works.
+    /// Reports a control-plane fault on `node`. Applies only to a stacked control plane, and only if the machine works.
     private func controlPlaneFault(of node: Item) -> Conclusion? {
         guard cluster.topology.isStacked, let machine = cluster.node(node.name),
             machine.hostsControlPlane, machineFault(machine) == nil, cutFault(machine) == nil

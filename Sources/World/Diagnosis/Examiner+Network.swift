@@ -139,7 +139,7 @@ extension Examiner {
         return reason.explaining(symptom)
     }
 
-    /// The Service whose address, or node port, the sender has dialled.
+    /// Returns the Service whose address or node port the sender connected to.
     package func service(dialledIn journey: Journey) -> Item? {
         reader.items(.service).first { Self.isDialled($0, in: journey) }
     }
@@ -274,7 +274,7 @@ extension Examiner {
 
     enum Direction: String { case ingress = "Ingress", egress = "Egress" }
 
-    /// The policies that restrict this direction of `pod`.
+    /// Returns the network policies that restrict the traffic of `pod` in `direction`.
     func policies(_ direction: Direction, on pod: Item) -> [Item] {
         reader.items(.networkPolicy, in: pod.namespace).filter { policy in
             let typed = NetworkPolicy(policy.value)

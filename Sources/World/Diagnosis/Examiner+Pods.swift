@@ -100,8 +100,8 @@ extension Examiner {
             see: "draw scheduler \(pod.argument)")
     }
 
-    /// Each reason for rejection, with its nodes. The control-plane taint is listed only if there
-    /// is no other reason.
+    /// Returns each reason why nodes rejected `pod`, with the names of those nodes. The
+    /// control-plane taint is listed only if there is no other reason.
     private func rejections(of pod: Item) -> [Phrase] {
         var groups: [(reason: String, detail: String, nodes: [String])] = []
         for case (let node, .rejected(let rejection)) in reader.schedulingReport(of: pod)?.outcomes
@@ -165,8 +165,8 @@ extension Examiner {
         }
     }
 
-    /// Whether a container would fail on any node. An exit by signal does not count, because the
-    /// node may have stopped the container.
+    /// Whether the container failed for a reason unrelated to its node. An exit by signal is
+    /// excluded, because the node may have stopped the container.
     private static func hasFailedByItself(_ status: Value) -> Bool {
         let reason = status["state"]["waiting"]?.text("reason") ?? ""
         let end =
@@ -215,7 +215,7 @@ extension Examiner {
         switch waiting.text("reason") {
         case "ContainerCreating", "PodInitializing": return nil
         case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull":
-            // Extract the registry's message, which the kubelet and the runtime have wrapped in their own.
+            // Extract the registry's message, which the kubelet and the runtime have wrapped in their own text.
             let parts = waiting.text("message").parts(between: ": ")
             let answer = parts.first { $0.contains("does not exist") } ?? parts.last ?? ""
             return Conclusion(

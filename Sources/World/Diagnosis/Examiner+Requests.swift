@@ -5,7 +5,7 @@ package import Phrases
 package import Simulation
 
 extension Effect.Station {
-    /// The name of this stage of the API server, as the labs call it.
+    /// The name that the labs use for this stage of the API server.
     package var name: Phrase {
         switch self {
         case .authentication: Phrase("authentication", "认证")
@@ -79,7 +79,7 @@ extension Examiner {
             name: reference.text("name"))
     }
 
-    /// For a user without bindings, finds a subject with the same name but another kind or namespace.
+    /// For a user without bindings, names a bound subject that has the same name but a different kind or namespace.
     private func namesake(of user: String) -> Phrase? {
         let short = user.parts(between: ":").last ?? user
         for binding in reader.items(.roleBinding) + reader.items(.clusterRoleBinding)
@@ -99,7 +99,7 @@ extension Examiner {
         return nil
     }
 
-    /// The cause in an admission plugin's `message`.
+    /// Extracts the cause from an admission plugin's `message`.
     func refusal(_ message: String, in namespace: String) -> Conclusion {
         if let quota = message.firstMatch(
             of: /exceeded quota: (\S+), requested: (\S+), used: (\S+), limited: (\S+)/)

@@ -60,7 +60,7 @@ extension Examiner {
         reader.endpoints(of: service).count { $0["conditions"]["ready"] != false }
     }
 
-    /// Why a connection to `service` would reach no program; nil if it would. Network policies are not asked.
+    /// Explains why a connection to `service` would reach no program; nil if it would. Network policies are ignored.
     package func whyUnanswered(_ service: Item) -> Phrase? { endpointFault(of: service)?.cause }
 
     /// Why the Service has no pod that would accept a connection; nil if it has one.
@@ -104,7 +104,7 @@ extension Examiner {
                         "它所选的 Pod 属于 \(owner.title)，而后者的副本数为 0。"),
                     see: "kubectl get \(owner.argument)")
         }
-        // Ranks pods by the number of matching labels, then by whether the name starts with the Service's.
+        // Ranks pods by the number of matching labels, then by whether the pod's name starts with the Service's name.
         func likeness(_ pod: Item) -> (Int, Int) {
             (
                 selector.count { pod.metadata.label($0.key) == $0.value },
@@ -168,7 +168,7 @@ extension Examiner {
         ).explaining(symptom)
     }
 
-    /// Describes the addresses that `owner` listens on instead of the port `wanted`.
+    /// Describes where `owner` listens, to explain why a connection to the port `wanted` fails.
     static func listeners(_ listening: [PodNetwork.Endpoint], of owner: String, wanted: Int)
         -> Phrase
     {
@@ -199,7 +199,7 @@ extension Examiner {
         return isOutdated ? nil : journey
     }
 
-    /// Why no kube-proxy works on the node `host`, or on any node if that is nil.
+    /// Explains why no kube-proxy works on the node `host`, or on any node if `host` is nil.
     func proxyFault(on host: String?) -> Conclusion? {
         let pods = reader.items(.pod, in: "kube-system").filter {
             $0.has(labels: ["k8s-app": "kube-proxy"]) && Pod($0.value).isActive

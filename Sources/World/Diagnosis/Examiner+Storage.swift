@@ -145,7 +145,7 @@ extension Examiner {
                     + Phrase(".", "。"))
     }
 
-    /// The other volumes at the time when `volume` was bound; empty if the history no longer has that.
+    /// Returns the other volumes as they were when `volume` was bound. Empty if the history no longer has that data.
     private func volumes(beforeBindingOf volume: Item) -> [PersistentVolume] {
         let writes = reader.history.entries.compactMap(\.write).filter {
             $0.subject.kind == volume.kindName

@@ -36,7 +36,7 @@ extension Examiner {
             ? Conclusion(fine: state) : lagging(deployment).explaining(state)
     }
 
-    /// A ReplicaSet, ReplicationController, StatefulSet or DaemonSet.
+    /// Examines a ReplicaSet, ReplicationController, StatefulSet or DaemonSet.
     func examine(set: Item) -> Conclusion {
         let pods = reader.items(.pod, ownedBy: set).filter { !Pod($0.value).isTerminal }
         let wanted =
@@ -48,7 +48,7 @@ extension Examiner {
         if active.count < wanted, let refusal = creationFault(of: set) {
             return refusal.explaining(state)
         }
-        // A StatefulSet cannot use a name again before the pod that has it is gone.
+        // A StatefulSet cannot reuse a pod's name until the old pod is gone.
         if active.count < wanted, let fault = fault(among: pods) { return fault.explaining(state) }
         guard Self.isObserved(set), active.count == wanted else {
             return lagging(set).explaining(state)
@@ -149,7 +149,7 @@ extension Examiner {
         stoppedController(of: item) ?? programFault(of: item) ?? underWay(item)
     }
 
-    /// The fault of one of `pods`. A pod that is only starting is reported if no other has a fault.
+    /// Returns the fault of one of `pods`. A pod that is merely starting is reported only if no other pod has a fault.
     func fault(among pods: [Item]) -> Conclusion? {
         var starting: Conclusion?
         for pod in pods {
@@ -160,7 +160,7 @@ extension Examiner {
         return starting
     }
 
-    /// Why the API server has refused the pods of `owner`; nil if its last attempt succeeded.
+    /// Why the API server has refused the pods of `owner`; nil if the last attempt to create a pod succeeded.
     private func creationFault(of owner: Item) -> Conclusion? {
         if let stopped = stoppedController(of: owner) { return stopped }
         let event = reader.event(about: owner, "FailedCreate", "SuccessfulCreate")

@@ -13,7 +13,7 @@ package import Simulation
 ///                        ├─▶ node ─▶ kubelet, power            request ────▶ role, quota, etcd
 ///                        └─▶ claim ─▶ volumes, class
 /// ```
-/// Each extension examines one family of kinds. The arrows never lead back, so every walk ends.
+/// Each extension examines one family of kinds. The arrows form no cycle, so every examination terminates.
 package struct Examiner: Sendable {
     let reader: ClusterReader
 
@@ -128,7 +128,7 @@ package struct Examiner: Sendable {
             ).explaining(symptom)
         }
         if item.kind == .namespace || finalizers.contains("foregroundDeletion") {
-            // Owner references can form a cycle, so follow only objects that do not wait for dependents.
+            // Owner references can form a cycle, so skip objects that are themselves waiting for their dependents.
             let remaining = contents(of: item).first {
                 !$0.metadata.value.texts("finalizers").contains("foregroundDeletion")
             }

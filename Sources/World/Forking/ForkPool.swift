@@ -4,8 +4,8 @@ package import UserFiles
 
 /// Runs jobs in forked processes, so that a job cannot harm other jobs or the caller.
 ///
-/// A child inherits everything built so far, especially a booted cluster, for the cost of a page
-/// table. Its time, memory and output are limited. If it crashes, only its own result is lost.
+/// A child inherits everything built so far, such as a booted cluster, at the cost of copying a page table. A child's
+/// time, memory and output are limited. If a child crashes, only its own result is lost.
 ///
 /// - Precondition: The process has a single thread, because a child inherits no other threads.
 package struct ForkPool {
@@ -13,11 +13,11 @@ package struct ForkPool {
     package struct Limits {
         /// The limit on real time: four times the processor time, to allow for a busy machine.
         var wallClock: Duration
-        /// Unit: seconds.
+        /// The processor time limit, in seconds.
         var processorSeconds: UInt
-        /// The memory that a job may allocate in addition to that of the parent. Unit: bytes.
+        /// How many bytes of memory a job may allocate in addition to the parent's memory.
         var memory: UInt = 2 << 30
-        /// The largest result of a job. Unit: bytes.
+        /// The largest result of a job, in bytes.
         package let answer = 4 << 20
 
         package init(seconds: Int) {
@@ -30,13 +30,13 @@ package struct ForkPool {
     /// How a job ended.
     package enum Answer: Equatable {
         case bytes([UInt8])
-        /// It took too long.
+        /// The job exceeded its time limit.
         case late
-        /// It crashed or used too much memory. The value is the signal, or 0 without one.
+        /// The job crashed or used too much memory. The value is the signal number, or 0 if there was no signal.
         case crashed(Int32)
     }
 
-    /// A job that runs beside the caller.
+    /// A job that runs concurrently with the caller.
     private struct Copy: ProcessCopy {
         let pool: ForkPool
         let child: Child
@@ -66,7 +66,7 @@ package struct ForkPool {
     private let width: Int
     private let clock = ContinuousClock()
 
-    /// Whether this process has one thread. A child would lack the others, and the locks that they hold.
+    /// Whether this process has only one thread. A forked child would lose any other threads, and the locks they hold.
     package static var canFork: Bool { ProcessReport.own.threadCount == 1 }
 
     /// `width` is the number of jobs that run at the same time.
@@ -111,7 +111,7 @@ package struct ForkPool {
         return started.map { Copy(pool: self, child: $0, line: line) }
     }
 
-    /// `memory` is the address space that the copy may have. Unit: bytes.
+    /// `memory` is the limit for the copy's address space, in bytes.
     private func start(_ job: Int, memory: UInt, _ work: (Int) -> [UInt8]) -> Child? {
         var ends: [Int32] = [0, 0]
         guard pipe(&ends) == 0 else { return nil }
@@ -134,7 +134,7 @@ package struct ForkPool {
             job: job, process: process, descriptor: ends[0], deadline: clock.now + limits.wallClock)
     }
 
-    /// Makes the copy end when the process `parent` ends, which may have happened already.
+    /// Makes this copy exit when the process `parent` exits, or at once if that process has already exited.
     private func end(with parent: pid_t) {
         signal(SIGHUP, SIG_DFL)
         OwnProcess.endWithParent()
@@ -165,9 +165,9 @@ package struct ForkPool {
         }
     }
 
-    /// Waits until a child sends data or exceeds its time. The descriptor of a child that has ended becomes -1.
+    /// Waits until a child sends data or exceeds its time limit. Sets a child's descriptor to -1 when that child ends.
     ///
-    /// - Returns: Whether the descriptor `other` can be read. poll ignores a negative one.
+    /// - Returns: Whether the descriptor `other` can be read. A negative `other` is ignored.
     @discardableResult
     private func wait(_ children: inout [Child], orFor other: Int32 = -1) -> Bool {
         var polls = (children.map(\.descriptor) + [other]).map {

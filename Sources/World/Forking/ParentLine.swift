@@ -5,9 +5,9 @@ final class ParentLine: Sendable {
     private let questions = Pipe()
     private let answers = Pipe()
 
-    /// How long the parent waits in the middle of a message, in case the copy has died. Unit: milliseconds.
+    /// How many milliseconds the parent waits for the rest of a message. Without a limit, a dead copy would block it.
     private static let patience: Int32 = 60_000
-    /// A pipe that is ready for writing takes this many bytes without blocking.
+    /// The number of bytes that can be written to a ready pipe without blocking.
     private static let chunk = 512
 
     init() {
@@ -32,7 +32,7 @@ final class ParentLine: Sendable {
         send(answer(question), through: answers, timeout: Self.patience)
     }
 
-    /// A message is its length, and then its bytes.
+    /// Sends the message's length, followed by its bytes.
     private func send(_ message: [UInt8], through pipe: Pipe, timeout: Int32) {
         let descriptor = pipe.fileHandleForWriting.fileDescriptor
         var rest = (withUnsafeBytes(of: message.count, Array.init) + message)[...]

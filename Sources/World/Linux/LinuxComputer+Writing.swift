@@ -4,8 +4,8 @@ package import UserFiles
 
 /// The system calls that change a file.
 ///
-/// A whole file is written as a draft beside its place and then renamed: a crash leaves the old file or
-/// the new one, and a hard link elsewhere keeps its content.
+/// A whole file is first written to a temporary file in the same folder, and then renamed. A crash therefore leaves
+/// either the old or the new file, and a hard link to the old file keeps its content.
 extension LinuxComputer {
     package func write(
         _ bytes: [UInt8], to file: RealFile, as writing: RealFile.Writing, mode: UInt32?
@@ -35,7 +35,7 @@ extension LinuxComputer {
             Descriptor(draft, O_WRONLY | O_CREAT | O_EXCL, mode: mode ?? 0o666), bytes, mode: mode)
         if isNew {
             if linkat(folder, draft.relativePath, folder, name, 0) == 0 { return }
-            // FAT and some shared folders have no hard links, and get the rename below.
+            // FAT and some shared folders do not support hard links, so fall back to the rename below.
             guard errno != EEXIST, status(of: file) == nil else { throw .exists }
         } else if hasOld, old.st_uid != geteuid() {
             _ = fchownat(folder, draft.relativePath, old.st_uid, old.st_gid, 0)
@@ -47,7 +47,7 @@ extension LinuxComputer {
         // Some file systems have no modes.
         if let mode { fchmod(file.number, mode) }
         try writeAll(bytes, to: file)
-        // Without this, a power cut can leave the new name with an empty file.
+        // Without this flush, a power cut can leave an empty file under the new name.
         guard flushContent(of: file.number) || errno == EINVAL else { throw .last }
     }
 
@@ -82,7 +82,7 @@ extension LinuxComputer {
     package func move(_ path: String, to newPath: String, isDurable: Bool) throws(FileProblem) {
         guard rename(path, newPath) == 0 else { throw .last }
         guard isDurable else { return }
-        // The new name is on the disk only once its folder is.
+        // The new name is durable only after its folder has been flushed.
         let folder = try Descriptor(RealFile(newPath).parent, O_RDONLY)
         defer { withExtendedLifetime(folder) {} }
         guard fsync(folder.number) == 0 || errno == EINVAL else { throw .last }
@@ -96,7 +96,7 @@ extension LinuxComputer {
         while flock(file.number, waits ? LOCK_EX : LOCK_EX | LOCK_NB) != 0 {
             if errno != EINTR { throw .locked }
         }
-        // The last holder may have removed the file, which leaves this lock on a file without a name.
+        // The previous lock holder may have removed the file. This process would then hold a lock on an unlinked file.
         var named = stat()
         guard stat(path, &named) == 0, named.st_ino == file.status.st_ino else { throw .absent }
         return file
@@ -109,6 +109,6 @@ extension Descriptor: FileLock {
         try LinuxComputer().writeAll(bytes, to: self)
     }
 
-    // A process that was forked meanwhile shares the lock, so closing would not release it.
+    // Unlocks explicitly. A process forked in the meantime shares the lock, so closing the file would not release it.
     func unlock() { flock(number, LOCK_UN) }
 }

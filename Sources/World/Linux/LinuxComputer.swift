@@ -33,7 +33,7 @@ package struct LinuxComputer: Computer {
         status.hasOtherNames = found.st_nlink != 1
         var now = timespec()
         clock_gettime(CLOCK_REALTIME, &now)
-        // FAT keeps only every other second. A file from a machine whose clock is ahead lies in the future.
+        // FAT timestamps have a two-second resolution. A file from a machine with a fast clock has a future timestamp.
         let tick = found.changed.tv_nsec == 0 ? 2_000_000_000 : 50_000_000
         status.isSettled = (now.nanoseconds &- changed).magnitude > tick
         return status
@@ -139,7 +139,7 @@ final class Descriptor: Sendable {
 }
 
 extension RealFile {
-    /// The first two arguments of a call such as `openat`.
+    /// The folder descriptor and the name, which are the first two arguments of calls such as `openat`.
     var folderDescriptor: Int32 { (anchor?.folder as? Descriptor)?.number ?? AT_FDCWD }
     var relativePath: String { anchor?.name ?? path }
 }

@@ -33,21 +33,21 @@ package enum ZipArchive {
     ///
     /// - Parameters:
     ///   - fileLimit: The most bytes that one file may have.
-    ///   - budget: The bytes that may still be unpacked. Each file reduces it, also one that is too large.
+    ///   - budget: How many bytes may still be unpacked. Each file reduces the budget, even a file that is too large.
     ///   - isWanted: Whether to unpack the file at a path.
-    /// - Throws: If the archive's directory cannot be read. A single file has its failure in `content`.
+    /// - Throws: If the archive's directory cannot be read. An error in a single file is reported in its `content`.
     package static func files(
         in bytes: [UInt8], fileLimit: Int, budget: inout Int,
         where isWanted: (String) -> Bool = { _ in true }
     ) throws(Failure) -> [File] {
-        // An archive without files consists of its last record, which libarchive does not recognize.
+        // An empty archive consists only of its end record, which libarchive does not recognize.
         if bytes.starts(with: [0x50, 0x4B, 5, 6]) { return [] }
         let memory = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: bytes.count)
         defer { memory.deallocate() }
         _ = memory.initialize(from: bytes)
         let archive = archive_read_new()
         defer { archive_read_free(archive) }
-        // The streaming reader would take a truncated download for a whole archive with fewer files.
+        // Use the seekable reader. The streaming one would mistake a truncated download for a smaller archive.
         archive_read_support_format_zip_seekable(archive)
         guard archive_read_open_memory(archive, memory.baseAddress, memory.count) == ARCHIVE_OK
         else { throw .damaged }

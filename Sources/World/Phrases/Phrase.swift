@@ -1,16 +1,16 @@
-/// The languages of labs and of what Kubarium says itself.
+/// The languages of the labs and of Kubarium's own messages.
 package enum Language: String, Sendable, CaseIterable, Codable {
     case english = "en"
     case chinese = "zh"
 }
 
-/// A text in English and Chinese. Every translated text of Kubarium is a `Phrase`.
+/// A text in English and Chinese. Every translated text in Kubarium is a `Phrase`.
 ///
 /// ```swift
 /// Phrase("the trash is empty", "回收站是空的")[language]
 /// ```
 ///
-/// A string literal is the same in both languages: a name, a number or the cluster's own message.
+/// A phrase made from a string literal is the same in both languages. Use it for names, numbers and cluster messages.
 package struct Phrase: Hashable, Sendable, Codable, ExpressibleByStringInterpolation {
     package let english: String
     package let chinese: String
@@ -22,7 +22,7 @@ package struct Phrase: Hashable, Sendable, Codable, ExpressibleByStringInterpola
 
     package init(_ text: String) { self.init(text, text) }
 
-    /// A sentence with other phrases in it: `first` takes the place of `{0}`, and `others` those of `{1}` and so on.
+    /// Creates a phrase from a template. `first` replaces `{0}`, and `others` replace `{1}`, `{2}` and so on.
     package init(_ english: String, _ chinese: String, _ first: Phrase, _ others: Phrase...) {
         func filled(_ template: String, _ parts: [String]) -> String {
             let pieces = template.split(separator: "{", omittingEmptySubsequences: false)
@@ -75,7 +75,7 @@ package struct Phrase: Hashable, Sendable, Codable, ExpressibleByStringInterpola
         Phrase("and \(count) more", "另有 \(count) 个")
     }
 
-    /// The first `limit` of `parts`, and a last part that counts the others.
+    /// Returns the first `limit` of `parts`, followed by a phrase that says how many were left out.
     package static func first(_ limit: Int, of parts: [Phrase]) -> [Phrase] {
         parts.count > limit ? parts.prefix(limit) + [more(parts.count - limit)] : parts
     }

@@ -1,6 +1,6 @@
 import Encoding
 
-/// How many columns of a screen text takes.
+/// Measures how many screen columns a text occupies.
 package enum TextWidth {
     package static func columns(_ text: some StringProtocol) -> Int {
         text.reduce(0) { $0 + columns($1) }
@@ -8,7 +8,7 @@ package enum TextWidth {
 
     package static func columns(_ character: Character) -> Int { character.columns }
 
-    /// The width of each column of a table: that of its widest cell.
+    /// Returns the width of each column of a table. A column is as wide as its widest cell.
     package static func widths(of rows: [[String]]) -> [Int] {
         var widths: [Int] = []
         for row in rows {
@@ -65,7 +65,7 @@ package enum TextWidth {
         return lines
     }
 
-    /// Two lines of a paragraph as one. Chinese has no blanks between words.
+    /// Joins two lines of a paragraph. Chinese text is joined without a space.
     package static func joined(_ first: String, _ second: String) -> String {
         first + (first.last.map { columns($0) == 2 } ?? true ? "" : " ") + second
     }
@@ -98,8 +98,8 @@ package enum TextWidth {
         return lines + [current.trimmingEnd]
     }
 
-    /// Splits `line` where it may be wrapped. A piece is a word with its trailing spaces, or a
-    /// Chinese character with the punctuation that must not begin a line.
+    /// Splits `line` at the points where it may be wrapped. Each piece is a word with its trailing
+    /// spaces, or a Chinese character with any following punctuation that must not begin a line.
     private static func pieces(of line: String, keepsCode: Bool) -> [String] {
         var pieces: [String] = []
         var mayBreak = true

@@ -8,10 +8,10 @@ package enum OwnProcess {
     /// - Precondition: The process has a single thread.
     package static func makeCopy() -> Int32 { fork() }
 
-    /// Has the system send SIGHUP to this process when its parent ends.
+    /// Asks the system to send SIGHUP to this process when its parent exits.
     package static func endWithParent() { cplatform_end_with_parent(SIGHUP) }
 
-    /// Makes this process the parent of each descendant whose own parent ends; false if that fails.
+    /// Makes this process adopt its orphaned descendants. Returns false on failure.
     package static func adoptOrphans() -> Bool { cplatform_adopt_orphans() == 0 }
 
     /// The file descriptors that are open now.
@@ -22,12 +22,12 @@ package enum OwnProcess {
 
     // MARK: - Limits
 
-    /// Has the system send SIGXCPU after `seconds` of processor time, and SIGKILL `grace` seconds later.
+    /// Asks the system to send SIGXCPU after `seconds` of processor time, and SIGKILL `grace` seconds later.
     package static func limitProcessorTime(seconds: UInt, grace: UInt = 0) {
         limit(RLIMIT_CPU, soft: seconds, hard: seconds + grace)
     }
 
-    /// Lets allocations fail once the address space has `bytes`.
+    /// Limits the address space to `bytes`, so that further allocations fail.
     package static func limitAddressSpace(bytes: UInt) {
         limit(RLIMIT_AS, soft: bytes, hard: bytes)
     }
@@ -50,7 +50,7 @@ package enum OwnProcess {
         return handler == unsafeBitCast(SIG_IGN, to: Int.self)
     }
 
-    /// Holds back `signals` from now on, until `takeSignal` takes them.
+    /// Blocks `signals`, so that they stay pending until `takeSignal` receives them.
     package static func block(signals: [Int32]) {
         var set = sigset_t(signals)
         sigprocmask(SIG_BLOCK, &set, nil)

@@ -1,22 +1,22 @@
 import Foundation
 package import UserFiles
 
-/// A child process that reads inputs from a pipe, and prints answers within limits.
+/// A child process that reads inputs from a pipe and prints answers. Limits apply to each answer.
 ///
 /// The caller's thread waits for each answer. When the program ends, the processes that it has started are killed.
 package final class PipedProgram: RunningProgram {
     private typealias Ending = ProgramReply.Ending
 
-    /// How long the children of a program that has ended may go on printing, as `tee` does for a script.
+    /// How long a program's children may keep printing after the program has exited, as `tee` does for a script.
     private static let childrenGrace = DispatchTimeInterval.milliseconds(100)
-    /// Ctrl-C is ignored in the first second, because it may be meant for another command.
+    /// Ctrl-C is ignored in the first second, because the key press may be meant for another command.
     private static let interruptGrace = DispatchTimeInterval.seconds(1)
 
     private var streams = ProgramStreams()
     private var group = ProcessGroup()
-    /// Nil once the program has ended.
+    /// The program's process ID; nil after the program has exited.
     private var id: Int32?
-    /// A forked copy of this process must leave the program alone.
+    /// The process that started the program. A forked copy of that process must not touch the program.
     private let parent = getpid()
 
     /// Starts `words` in `folder`, with the environment of this process.

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A process group that ends with this process at the latest, even after `kill -9`.
+/// A process group that never outlives this process, even after `kill -9`.
 ///
 /// The group's leader is a shell that reads from a pipe. Only this process has the pipe's other end.
 /// When this process ends, the system closes that end, and the shell kills its group.
@@ -30,7 +30,7 @@ struct ProcessGroup {
 }
 
 extension Pipe {
-    /// Sets close-on-exec on both ends, so that a started program inherits an end only as a standard stream.
+    /// Sets close-on-exec on both ends of the pipe, so that a started program inherits only its standard streams.
     func closeOnExec() {
         for end in [fileHandleForReading, fileHandleForWriting] {
             _ = fcntl(end.fileDescriptor, F_SETFD, FD_CLOEXEC)

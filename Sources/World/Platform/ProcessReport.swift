@@ -1,6 +1,6 @@
 import Foundation
 
-/// What the kernel reports about a process. Each property reads it again, and is 0 or false if the process has ended.
+/// The kernel's report about a process. Each property reads fresh data, and is 0 or false if the process has ended.
 ///
 /// Source: proc_pid_stat(5), proc_pid_statm(5), proc_pid_smaps(5).
 package struct ProcessReport {
@@ -17,14 +17,14 @@ package struct ProcessReport {
     /// How many threads it has.
     package var threadCount: Int { threads.count }
 
-    /// Whether a thread is left that SIGSTOP has not stopped yet.
+    /// Whether at least one thread is still running, as opposed to stopped by SIGSTOP.
     package var hasRunningThread: Bool {
         threads.contains { ["R", "S", "D"].contains(status("task/\($0)/stat").first) }
     }
 
-    /// The time that it has computed, in its own code and in the kernel.
+    /// The processor time that the process has used, in user mode and in the kernel.
     package var processorSeconds: Double {
-        // These are the fields 14 and 15.
+        // The user time and the kernel time are fields 14 and 15.
         let ticks = status("stat").dropFirst(11).prefix(2).compactMap { Int($0) }.reduce(0, +)
         return Double(ticks) / Double(sysconf(Int32(_SC_CLK_TCK)))
     }
@@ -35,17 +35,17 @@ package struct ProcessReport {
     /// The part of its address space that is in memory now.
     package var residentBytes: Int { bytes(inColumn: 1) }
 
-    /// Its memory that no file backs, such as the heap.
+    /// The process's memory that is not backed by a file, such as the heap.
     package var anonymousBytes: Int { sum("Anonymous") }
 
-    /// The same, but a page that several forked processes share is divided among them.
+    /// Like `anonymousBytes`, but each page that forked processes share is split evenly among those processes.
     package var anonymousShareBytes: Int { sum("Pss_Anon") }
 
     private var threads: [String] {
         (try? FileManager.default.contentsOfDirectory(atPath: folder + "/task")) ?? []
     }
 
-    /// The fields of a `stat` file from the third on. The second is a name, which may have blanks.
+    /// Returns the fields of a `stat` file, starting at field 3. Field 2 is a name, which may contain spaces.
     private func status(_ file: String) -> [Substring] {
         text(file).split(separator: ")").last?.split(separator: " ") ?? []
     }
@@ -61,7 +61,7 @@ package struct ProcessReport {
         return kibibytes << 10
     }
 
-    /// The kernel gives each of these files, which are shorter than a page, in one read.
+    /// Reads `file` with a single read, which is enough because each of these files is shorter than a page.
     private func text(_ file: String) -> String {
         let descriptor = open("\(folder)/\(file)", O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return "" }

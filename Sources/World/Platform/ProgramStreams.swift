@@ -1,8 +1,8 @@
 import Foundation
 
-/// The pipes to a program's input, and from its output and error stream.
+/// The pipes for a program's standard input, output and error.
 ///
-/// This process keeps both ends of the input open, so a program that does not read causes no SIGPIPE.
+/// This process keeps both ends of the input pipe open, so it gets no SIGPIPE if the program stops reading.
 struct ProgramStreams {
     private(set) var output: [UInt8] = []
     private(set) var errors: [UInt8] = []
@@ -10,7 +10,7 @@ struct ProgramStreams {
     private var unwritten: ArraySlice<UInt8> = []
     private var closesInput = false
     private var buffer = [UInt8](repeating: 0, count: 1 << 16)
-    /// This process's end of each pipe. A closed one has a negative descriptor, which poll ignores.
+    /// This process's end of each pipe. A closed end has a negative descriptor, which poll ignores.
     private var ends: [pollfd]
 
     init() {
@@ -36,7 +36,7 @@ struct ProgramStreams {
         for pipe in pipes.dropFirst() { try? pipe.fileHandleForWriting.close() }
     }
 
-    /// Forgets the earlier output, and begins to write `input`. With `closes`, the input ends after that.
+    /// Discards the earlier output, and begins to write `input`. If `closes` is true, the input ends after that.
     mutating func send(_ input: [UInt8], closes: Bool) {
         output = []
         errors = []
@@ -48,7 +48,7 @@ struct ProgramStreams {
     /// Whether a process can still print to the output or the error stream.
     var isOpen: Bool { ends[1].fd >= 0 || ends[2].fd >= 0 }
 
-    /// Waits a moment for the pipes, and then writes and reads what they allow. Returns false if none was ready.
+    /// Waits briefly for the pipes, then reads and writes those that are ready. Returns false if none was ready.
     @discardableResult
     mutating func exchange() -> Bool {
         guard poll(&ends, 3, isOpen ? 20 : 1) > 0 else { return false }

@@ -7,8 +7,8 @@ package enum Spawn {
     /// glibc's POSIX_SPAWN_SETSID, which Swift does not import.
     private static let newSession: Int32 = 0x80
 
-    /// Starts a program in this process group, where it can read from the terminal.
-    /// `signals` get their default action there, even if this process ignores them.
+    /// Starts a program in the caller's process group, so that the program can read from the terminal. The
+    /// program gets the default action for `signals`, even if the caller ignores those signals.
     package static func inOwnGroup(
         _ words: [String], environment: [String: String], resetting signals: [Int32]
     ) -> Int32? {
@@ -19,8 +19,8 @@ package enum Spawn {
         }
     }
 
-    /// Starts a program in a new session, with no signal blocked or ignored.
-    /// It inherits `descriptor` as `number`.
+    /// Starts a program in a new session, with no signal blocked or ignored. The program inherits
+    /// `descriptor` under the descriptor number `number`.
     package static func inNewSession(
         _ words: [String], environment: [String: String], passing descriptor: Int32,
         as number: Int32
@@ -56,8 +56,8 @@ package enum Spawn {
         }
     }
 
-    /// Runs a program to its end, without input and error stream, and returns its output and exit code.
-    /// It kills a program that has written more than `limit` bytes. Ctrl-C ends the program.
+    /// Runs a program without standard input and standard error, and returns its output and exit
+    /// code. The program is killed if it writes more than `limit` bytes. Ctrl-C ends the program.
     package static func output(of words: [String], environment: [String: String], limit: Int)
         -> (bytes: [UInt8], code: Int32)?
     {

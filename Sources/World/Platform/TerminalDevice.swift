@@ -8,7 +8,7 @@ package struct TerminalDevice {
     /// The terminal that is open as `descriptor`, such as `STDOUT_FILENO`.
     package init(_ descriptor: Int32) { self.descriptor = descriptor }
 
-    /// Nil if the descriptor is not a terminal, or if nobody has set its size.
+    /// The terminal's size. Nil if the descriptor is not a terminal, or if the size has not been set.
     package var size: (columns: Int, rows: Int)? {
         var window = winsize()
         guard ioctl(descriptor, UInt(TIOCGWINSZ), &window) == 0, window.ws_col > 0,

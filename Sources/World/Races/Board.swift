@@ -25,10 +25,10 @@ package struct Board: Sendable {
     package struct Belief: Sendable {
         /// The actor's name in moves.
         package var name: String
-        /// The resources that the actor watches and that the race is about.
+        /// The race's resources that the actor watches.
         package var resources: [String]
         package var cache: [Item]
-        /// The oldest event comes first.
+        /// The undelivered events, oldest first.
         package var events: [Event]
         /// The keys that wait in the work queue, such as `default/web`.
         package var queue: [String]
@@ -38,7 +38,7 @@ package struct Board: Sendable {
         package var nextWrite: Phrase?
         /// The names of the safeguards that this actor lacks.
         package var removedSafeguards: [String]
-        /// The names of the safeguards that the puzzle removes, if they are back in place.
+        /// The names of the safeguards that are in place, although the puzzle normally removes them.
         package var restoredSafeguards: [String] = []
         /// The learner's program that replaces this actor, such as `replicaset.py`.
         package var program: String?
@@ -53,11 +53,11 @@ package struct Board: Sendable {
         package var isBroken: Bool
         /// The facts that the rule compares, such as "web wants 1 pod, and has 2".
         package var finding: Phrase
-        /// False if a rule for the end does not hold yet, but the actors still have work to do.
+        /// False while the verdict is pending, because an end-state rule is unmet but the actors still have work.
         package var isJudged = true
     }
 
-    /// A directory on a machine that a rule looks at, such as the one with the volumes' disks.
+    /// A machine's directory that a rule reads, such as the directory with the volumes' disks.
     package struct Directory: Sendable {
         /// Its name in the puzzle, such as `disks`.
         package var name: String
@@ -81,7 +81,7 @@ package struct Board: Sendable {
     package var interventions: [Intervention] = []
     /// What each move so far has done, such as "replicaset has created pod/web-7x9p6".
     package var story: [Phrase] = []
-    /// Nil in a race without a puzzle.
+    /// The puzzle's rule; nil in a race without a puzzle.
     package var rule: Rule?
     /// The length of the shortest known order that breaks the rule.
     package var par: Int?

@@ -1,10 +1,10 @@
 import Phrases
 
-/// A kind of move that simulates a failure. The raw value is its word in `step ACTOR WORD`.
+/// A kind of move that simulates a failure. The raw value is the WORD in `step ACTOR WORD`.
 enum Fault: String, CaseIterable, Sendable, Codable {
     case crash, refuse, lose, drop, expire
 
-    /// The key of a puzzle's file that says how many of these faults one order may have.
+    /// The puzzle file's key for the maximum number of faults of this kind in one order.
     var key: String {
         switch self {
         case .crash: "crashes"

@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// One action of one actor in a race, which the learner or a search chooses.
+/// One action by one actor in a race. The learner or a search chooses each move.
 package struct Move: Hashable, Sendable, CustomStringConvertible {
     /// What the actor does.
     package enum Action: Hashable, Sendable {
@@ -23,7 +23,7 @@ package struct Move: Hashable, Sendable, CustomStringConvertible {
         /// The actions besides `proceed` that are possible while a write is pending.
         static let writeFaults: [Action] = [.loseAnswer, .loseRequest, .refuse]
 
-        /// Nil if nothing goes wrong in this action.
+        /// The fault that this action simulates, if any.
         var fault: Fault? {
             switch self {
             case .proceed, .hear: nil
@@ -35,7 +35,7 @@ package struct Move: Hashable, Sendable, CustomStringConvertible {
             }
         }
 
-        /// What happens to the pending write; nil unless this is one of ``writeFaults``.
+        /// The fault applied to the pending write; nil unless this action is one of ``writeFaults``.
         var writeFault: WriteFault? {
             switch self {
             case .loseAnswer: .lostAnswer

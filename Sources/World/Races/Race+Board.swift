@@ -6,10 +6,10 @@ import Phrases
 import Simulation
 
 extension Race {
-    /// If an actor watches more resources than this, the board leaves out those without objects.
+    /// If an actor watches more resources than this, the board leaves out the resources that have no objects.
     private static let resourcesAlwaysShown = 3
 
-    /// The present moment, without a puzzle's rule; nil unless a race is running.
+    /// The race's current state, without a puzzle's rule; nil unless a race is running.
     package var board: Board? {
         guard let scope = registry.roles.first?.scope else { return nil }
         var board = Board()

@@ -20,12 +20,12 @@ package import Simulation
 ///
 /// The caller must be a task of the simulation, and must let no other time pass between moves.
 package final class Race: Sendable {
-    /// Who takes part in a race, and what the race is about.
+    /// The actors, resources and options of a race.
     package struct Setup: Sendable {
         /// Names such as `replicaset`, `scheduler-2` and `kubelet-server5-node1`.
         package var actors: [String]
         package var removedSafeguards: Set<Safeguard>
-        /// Whether the instances of a component contend for a Lease, and only its holder works.
+        /// Whether the instances of a component compete for a Lease, so that only the Lease's holder is active.
         package var electsLeaders: Bool
         package var namespace: String
         /// The plural names of the resources that the race controls and shows. Empty means all.
@@ -57,11 +57,11 @@ package final class Race: Sendable {
         var opener: Task<Void, Never>?
     }
 
-    /// The cluster has settled after this time without a write or a sync. A move takes at least this long.
+    /// The cluster counts as settled after this long without a write or a sync. Every move takes at least this long.
     package static let quietTime = Duration.milliseconds(10)
     /// How long a move waits for a cluster that does not become quiet.
     private static let settleLimit = Duration.milliseconds(200)
-    /// How long a move waits for an actor that is still at work, such as a kubelet that pulls an image.
+    /// How long a move waits for a busy actor, such as a kubelet that is pulling an image.
     private static let workLimit = Duration.seconds(5)
     /// The time that an instance gets to connect, before it sends its first request.
     private static let startTime = Duration.milliseconds(50)
@@ -83,7 +83,7 @@ package final class Race: Sendable {
     /// What each move has done.
     package var story: [Phrase] { state.value.story }
 
-    /// The id of the history's first entry after the last race; 0 if no race has ended.
+    /// The ID of the first history entry after the last race ended; 0 if no race has ended.
     package var historyIDAtEnd: Int { state.value.historyIDAtEnd }
 
     // MARK: - Beginning and end
@@ -97,7 +97,7 @@ package final class Race: Sendable {
         state.value.setup = setup
         state.value.setup?.actors = roles.map(\.name)
         if setup.freesOthers { state.value.opener = openGate() }
-        // The first instances start first, so that they get the Leases.
+        // Start each component's first instance before the others, so that it gets the Lease.
         await start(roles.filter { $0.name == $0.component })
         await start(roles.filter { $0.name != $0.component })
     }
@@ -254,7 +254,7 @@ package final class Race: Sendable {
         } ?? ""
     }
 
-    /// The components that are not actors and wait for `step`, each with its next key in `default`.
+    /// The components that are not actors and are waiting for `step`. Each has its next key in the `default` namespace.
     package var dueComponents: [(name: String, key: History.Subject)] {
         let scope = RaceScope(namespace: "default", resources: [], includesNamespace: false)
         return registry.components.filter { setup?.actors.contains($0) != true }.compactMap {
@@ -264,7 +264,7 @@ package final class Race: Sendable {
         }
     }
 
-    /// Makes a move, and returns what the actor has done and will do next, without its name.
+    /// Makes a move. Returns a description of what the actor did and will do next, without the actor's name.
     @discardableResult
     package func play(_ move: Move) async throws(RaceError) -> Phrase {
         let move = spelledOut(move)

@@ -13,10 +13,10 @@ package enum RaceError: Error, Sendable {
     case hasOneInstance(String)
     /// A leader election was asked for, and a kubelet is among the actors.
     case hasNoElection(String)
-    /// Only the second instance is an actor, so the first one would work without holding the Lease.
+    /// Only the second instance is an actor, so the first instance would run without holding the Lease.
     case lacksFirstCandidate(String)
     case namedTwice(String)
-    /// None of the actors has the safeguard that is to be removed.
+    /// No actor has the safeguard that the setup asks to remove.
     case nobodyHas(Safeguard)
     case unknownResource(String)
     case unknownNamespace(String)

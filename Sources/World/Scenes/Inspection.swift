@@ -6,7 +6,7 @@ package import Diagnosis
 import Encoding
 package import Phrases
 
-/// What a click on a thing in a scene shows, and the commands that it offers. Making it sends no request.
+/// The details and commands shown when the user clicks a thing in a scene. Creating an inspection sends no request.
 package struct Inspection {
     private var title: String
     private var yaml = ""
@@ -21,8 +21,8 @@ package struct Inspection {
     /// The most characters of YAML or logs.
     private static let longest = 40_000
 
-    /// `id` is a shape's `thing`: `pod/web -n shop`, `etcd/etcd1`, `component/etcd`, `kubelet/NODE`. Nil
-    /// if it names nothing.
+    /// `id` is a shape's `thing`, such as `pod/web -n shop`, `etcd/etcd1`, `component/etcd` or
+    /// `kubelet/NODE`. Returns nil if `id` names nothing.
     package init?(_ id: String, in reader: ClusterReader) {
         let (name, namespace) =
             id.firstRange(of: " -n ").map {
@@ -76,7 +76,7 @@ package struct Inspection {
         zooms = kinds.map { ($0, "\($0) \(item.argument)") }
     }
 
-    /// A static pod stops when its manifest leaves the kubelet's folder.
+    /// Inspects a static pod. The actions stop or start it by moving its manifest out of or into the kubelet's folder.
     private mutating func inspect(_ component: Examiner.Component, _ reader: ClusterReader) {
         let examiner = Examiner(reader)
         let file = "\(component.rawValue).yaml"
@@ -84,7 +84,7 @@ package struct Inspection {
         let move = (master.holdsTerminal ? "" : "ssh \(master.plan.name) ") + "mv"
         conclusion = examiner.stopped(component)
         logs = reader.log(of: component.rawValue, on: master)
-        // "Stop it" uses the first path, so that it never overwrites a copy that the learner has made.
+        // "Stop it" moves the manifest to the first path, so that a learner's copy at another path is not overwritten.
         let kept =
             ["/etc/kubernetes/\(file).stopped"]
             + ["/etc/kubernetes", "/root", "/tmp"].map { "\($0)/\(file)" }
@@ -125,7 +125,7 @@ package struct Inspection {
     private static let powerOn = Phrase("Power on", "开机")
 
     private static func actions(onMember name: String, _ sides: EtcdSides) -> [(Phrase, String)] {
-        // A member that is a pod stops with its machine.
+        // A member that runs as a pod is stopped by powering off its machine.
         let (kill, revive) = sides.isStacked ? ("power off", "power on") : ("crash", "restart")
         return
             (sides.down.contains(name)
@@ -172,7 +172,7 @@ package struct Inspection {
 }
 
 extension String {
-    /// The text as one word of a command line, in quotes if a shell would give it another meaning.
+    /// The text as one shell word, quoted if a shell would otherwise interpret it.
     package var asShellWord: String {
         wholeMatch(of: /[A-Za-z0-9_.\/:=@-]+/) != nil
             ? self : "'" + replacing("'", with: #"'\''"#) + "'"

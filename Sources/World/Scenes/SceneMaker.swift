@@ -7,17 +7,17 @@ import Simulation
 
 /// Makes scenes from a cluster's objects, its machines, and what typed commands have done.
 ///
-/// It chooses the object that a scene is about, and a type in `Maps/` makes the shapes. A scene shows
-/// what is there, not what a manifest promises. For example, a variable comes from the running process.
+/// This type chooses the object that a scene is about, and a type in `Maps/` makes the shapes. A scene shows the actual
+/// state, not what a manifest specifies. For example, a variable's value comes from the running process.
 package struct SceneMaker {
     let reader: ClusterReader
 
     let exchanges: [Exchange]
     /// The namespace that `draw owners` shows by default.
     private let usualNamespace: String
-    /// Nil outside a race.
+    /// The race's board; nil outside a race.
     private let board: Board?
-    /// The id of the history's first entry after the last race.
+    /// The ID of the first history entry after the last race ended.
     private let raceEnd: Int
 
     package init(
@@ -34,8 +34,8 @@ package struct SceneMaker {
     var cluster: Cluster { reader.cluster }
     var examiner: Examiner { Examiner(reader) }
 
-    /// The id of the earliest command that a film may show. Films leave out races, whose commands
-    /// include a puzzle's hidden set-up.
+    /// The ID of the earliest command that a film may show. Films leave out races, because a race's
+    /// commands include the puzzle's hidden set-up.
     var filmStart: Int { board == nil ? raceEnd : .max }
 
     func plot(from first: Int? = nil) -> Plot {
@@ -44,7 +44,7 @@ package struct SceneMaker {
 
     /// The scene as `draw` shows it.
     ///
-    /// - Throws: A sentence if there is nothing to draw.
+    /// - Throws: If there is nothing to draw.
     package func scene(_ name: SceneName) throws(SceneRefusal) -> Scene {
         switch name.kind {
         case .cluster:
@@ -59,11 +59,11 @@ package struct SceneMaker {
         }
     }
 
-    /// The scene as the page shows it. The whole map stands in for `nodes` and `request`. Without a
-    /// name, `pod` and `access` show the pod that a command has used last.
+    /// Returns the scene as the page shows it. For `nodes` and `request`, the page shows the whole map instead. If
+    /// `name` specifies no object, the scenes `pod` and `access` show the pod that a command used most recently.
     ///
     /// - Parameter goals: The objects that the open step asks for.
-    /// - Throws: A sentence if there is nothing to draw.
+    /// - Throws: If there is nothing to draw.
     package func page(
         _ name: SceneName, goals: [ObjectName] = [], flows: [Flow] = [], in language: Language
     ) throws(SceneRefusal) -> Value {
@@ -142,7 +142,7 @@ package struct SceneMaker {
                 "API 服务器没有运行，没有对象可画；请输入：why"))
     }
 
-    /// The object that `name` names, or else the last written object that `fits`.
+    /// Returns the object called `name`, or else the most recently written object for which `fits` is true.
     private func subject(of name: SceneName, orLast fits: (History.Subject) -> Bool)
         throws(SceneRefusal) -> History.Subject
     {
@@ -168,7 +168,7 @@ package struct SceneMaker {
         return item
     }
 
-    /// The newest object that `fits`, among those that commands have written and all created pods.
+    /// Returns the most recently written object that `fits`, among created pods and objects that commands wrote.
     private func lastWritten(in namespace: String?, where fits: (History.Subject) -> Bool)
         throws(SceneRefusal) -> History.Subject
     {

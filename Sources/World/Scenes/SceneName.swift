@@ -12,7 +12,7 @@ package struct SceneName: Hashable, Sendable, CustomStringConvertible {
         /// The scenes in the order in which `draw` lists them.
         package static var listed: [Kind] { [.cluster] + allCases.filter { $0 != .cluster } }
 
-        /// A line of `draw`'s list: how it is called, and what it shows.
+        /// The scene's line in the list that `draw` prints: its usage, and what it shows.
         package var summary: (usage: String, text: Phrase) {
             switch self {
             case .cluster:
@@ -108,7 +108,7 @@ package struct SceneName: Hashable, Sendable, CustomStringConvertible {
     package static let loop = SceneName(.loop)
 
     package let kind: Kind
-    /// Nil if the scene needs no object, or chooses one itself.
+    /// The scene's object; nil if the scene needs no object, or chooses one itself.
     let object: ObjectName?
     let namespace: String?
     /// Either two writers or none.
@@ -123,9 +123,9 @@ package struct SceneName: Hashable, Sendable, CustomStringConvertible {
         description = kind.rawValue
     }
 
-    /// - Throws: A sentence if `words` name no scene.
+    /// - Throws: If `words` do not name a scene.
     package init(_ words: [String], namespace: String? = nil) throws(SceneRefusal) {
-        // `pod/web` is how every other command names a pod.
+        // Also accept `pod/web`, because every other command names a pod that way.
         let words = words.count == 1 && words[0].hasPrefix("pod/") ? ["pod"] + words : words
         guard let kind = words.first.flatMap(Kind.init) else {
             let word = words.first ?? ""

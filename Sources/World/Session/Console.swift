@@ -17,8 +17,8 @@ package protocol ClusterView {
     /// The write with this ID in the cluster's `History`; nil if the history no longer has it.
     func write(withID id: Int) -> History.Write?
 
-    /// A view of the cluster just before the write `id`, for references and for states that are
-    /// `isInHistory`. Nil if this view has no history.
+    /// Returns a view of the cluster just before the write `id`; nil if this view has no history. The returned view can
+    /// resolve references, but can check only states for which `isInHistory` is true.
     func before(write id: Int) -> (any ClusterView)?
 
     /// Runs a lab's script without showing it to the learner. Returns an error message if it fails.
@@ -152,8 +152,8 @@ package enum CommandLimit: String, Sendable, CaseIterable {
     case output
 }
 
-/// The cluster's time and revision at the start of a session. Anything older is the same in every
-/// session with that seed.
+/// The cluster's time and revision at the start of a session. Everything that happened before that point is identical
+/// in all sessions that use the same seed.
 package struct SessionOrigin: Sendable, Hashable {
     package var instant: SimulatedInstant
     /// etcd's revision.

@@ -1,7 +1,7 @@
 import Machine
 import Userland
 
-/// Lets a learner use the session's own programs from a shell in a container, whose image lacks them.
+/// Lets a learner run the session's own programs from a container's shell, although the image lacks those programs.
 ///
 /// Only a simple command is accepted, since the rest of a compound line would also run on the master.
 package struct ContainerWords: Sendable {

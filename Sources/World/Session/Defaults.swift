@@ -2,7 +2,7 @@ import Simulation
 
 /// Limits of a session.
 package enum Defaults {
-    /// How long a scenario's solution waits for pods before each command. Unit: seconds.
+    /// How many seconds a scenario's solution waits for pods before each command.
     static let settlingSeconds = 30
     /// How many times one command line may extend its time limit with `clock advance`.
     static let skipsInCommand = 4
@@ -14,11 +14,11 @@ package enum Defaults {
     /// How much processor time a command may use when there is no user to press Ctrl-C. This is
     /// about a million loop iterations. `sleep` and `kubectl wait` use none.
     package static let commandWork: Duration = .seconds(30)
-    /// How much a replayed command may show. Unit: bytes.
+    /// How many bytes a replayed command may print.
     package static let commandOutputBytes = 16 << 20
     /// How long a command may take to end after Ctrl-C.
     package static let interruptLimit: Duration = .seconds(60)
-    /// How long a replay waits for lines of a command that the learner ended with Ctrl-C.
+    /// If the learner ended a command with Ctrl-C, how long a replay waits for that command's output.
     package static let watchLimit: Duration = .seconds(180)
     /// The time that a person needs to type a line. The cluster keeps running during this time.
     package static let typingPause: Duration = .seconds(2)
@@ -30,8 +30,8 @@ package enum Defaults {
     static let hiddenScriptLimit: Duration = .seconds(3600)
     /// How long the prompt waits for a script of a scenario, in the cluster's time.
     static let scenarioScriptLimit: Duration = .seconds(300)
-    /// How long a foreground script may keep running after `scenarioScriptLimit`, or after its
-    /// background script has failed.
+    /// How long a foreground script may keep running after `scenarioScriptLimit` has passed, or after the background
+    /// script has failed.
     static let foregroundGrace: Duration = .seconds(5)
     /// How much processor time a scenario's scripts may use. A busy loop would otherwise take minutes.
     static let scriptWorkLimit: Duration = .seconds(10)
@@ -39,13 +39,13 @@ package enum Defaults {
     static let foregroundLines = 40
     /// How often the prompt checks whether a scenario's script has ended.
     static let scriptPoll: Duration = .milliseconds(100)
-    /// How much of a command's output is kept for judging. Unit: bytes.
+    /// How many bytes of a command's output are kept for judging.
     package static let terminalOutputBytes = 1 << 20
-    /// The largest file that is taken from or put into a workspace folder. Unit: bytes.
+    /// The largest file, in bytes, that is copied from or to a workspace folder.
     package static let workspaceFileBytes = 8 << 20
     /// How many files of a workspace folder are brought into the session.
     package static let workspaceFiles = 2000
-    /// The most that a lab, or one of its steps, can be worth. It keeps sums from overflowing.
+    /// The maximum number of points for a lab or for one of its steps. This limit keeps sums from overflowing.
     package static let mostPoints = 1_000_000
     /// The maximum number of mirrored files, including those that the session has created.
     package static let mirroredFiles = 4000
@@ -58,16 +58,16 @@ package enum Defaults {
     /// The maximum number of simulation jobs in a replay. This is enough for eight hours of a busy
     /// cluster with three etcd members.
     package static let replayJobs = 3_000_000
-    /// The largest file that a judge reads. Unit: bytes.
+    /// The largest file that a judge reads, in bytes.
     package static let proofBytes = 16 << 20
     /// The default seed. With it, the first pod is scheduled to server6-node2.
     package static let seed: UInt64 = 3
 
-    /// The maximum number of inputs from outside clients in a recording.
+    /// The maximum number of outside clients' inputs that a recording may hold.
     static let outsideInputs = 30_000
     /// The maximum total size of those inputs. It keeps the recording's text below `proofBytes`.
     static let outsideBytes = 6 << 20
-    /// The maximum number of answers from programs on the learner's computer in a recording.
+    /// The maximum number of answers from programs on the learner's computer in one recording.
     static let answerCount = 40_000
     /// The maximum total size of those answers.
     static let answerBytes = 4 << 20
@@ -75,9 +75,9 @@ package enum Defaults {
     static let visitPause: Duration = .milliseconds(500)
     /// The maximum delay that `disturb delay` can add to a watch event.
     static let longestEventDelay = Duration.seconds(3600)
-    /// How long a client without an open call counts as connected.
+    /// How long a client that has no open call is still considered connected after its last activity.
     static let clientPause: Duration = .seconds(30)
-    /// How often a session polls for input from clients. Unit: real time.
+    /// The real-time interval at which a session polls for input from clients.
     package static let bridgePoll: Duration = .milliseconds(5)
     /// How many client inputs are processed before the keyboard is read again.
     static let clientInputsAtOnce = 64
@@ -88,10 +88,10 @@ package enum Defaults {
     static let stepLimit: Duration = .seconds(40)
     /// At pace `step`, a command that runs longer than this is assumed to be waiting for the cluster.
     static let waitingCommand: Duration = .milliseconds(500)
-    /// How many further moves `step --replay` makes, so that a rule for the end can be judged.
+    /// How many extra moves `step --replay` makes, so that an end-state rule can be checked.
     static let movesAfterReplay = 40
     /// How long `ssh` takes to log in.
     static let loginTime: Duration = .milliseconds(50)
-    /// Unit: processes. A host with this many refuses logins, which stops a recursive `ssh` script.
+    /// A host with this many processes refuses logins, which stops a recursive `ssh` script.
     static let loginProcesses = 200
 }

@@ -10,7 +10,7 @@ package struct FileEdit: Sendable {
         self.new = new
     }
 
-    /// The lines that the learner has written. The others may come from the cluster.
+    /// The lines that the learner wrote. The file's other lines may come from the cluster.
     package var writtenText: String {
         func lines(_ bytes: [UInt8]) -> [String] {
             bytes.split { $0 == 10 || $0 == 13 }.map { String(decoding: $0, as: UTF8.self).trimmed }

@@ -60,7 +60,7 @@ extension GapLog.Entry {
 }
 
 extension [GapLog.Entry] {
-    /// The entries without those for a missing package that another entry reports as a refusal.
+    /// The entries without duplicates. An entry for a missing package is dropped if a refusal names the same package.
     package var withoutRepeats: Self {
         filter { entry in
             guard case .package(let name) = entry.gap else { return true }

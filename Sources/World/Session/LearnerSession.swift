@@ -15,7 +15,7 @@ package final class LearnerSession {
     package let control: SessionControl
     package let editor: SessionEditor
     package let downloads: SessionDownloads
-    /// What the learner's computer has answered, live or in a replay.
+    /// The answers from the learner's computer, whether live or replayed.
     package let answers: RecordedAnswers
     /// The learner's own controllers.
     package let programs: LearnerPrograms
@@ -33,7 +33,7 @@ package final class LearnerSession {
     weak var dispatcher: ClientDispatcher?
     /// The entries that a replay has not fed yet.
     var upcoming: ArraySlice<InputLogEntry> = []
-    /// Whether Ctrl-C ends hidden scripts. It does in a course's lab, whose scripts may never end.
+    /// Whether Ctrl-C ends hidden scripts. This is true in a course's lab, whose scripts may never end.
     package var mayInterruptScripts = false
     /// Says whether Ctrl-C was pressed since the last call; nil where there is no keyboard.
     package var takeInterrupt: (() -> Bool)? { didSet { hunter.use(takeInterrupt) } }
@@ -134,10 +134,10 @@ package final class LearnerSession {
     /// All inputs so far.
     package var inputLog: [InputLogEntry] { log.entries }
 
-    /// The inputs to save and hand in: `inputLog` without workspace files that no program has read.
+    /// The inputs to save and hand in. This is `inputLog` without the workspace files that no program has read.
     package var neededInput: [InputLogEntry] { keepingNeeded(log.entries) { $0 } }
 
-    /// The text of `plan` with the `neededInput` as its entries, without digests.
+    /// Returns the text of `plan`, with `neededInput` as its entries and without digests.
     package func text(under plan: SessionRecording, seal: [[String]]) -> RecordingText {
         var recording = plan
         recording.entries = neededInput
@@ -146,8 +146,8 @@ package final class LearnerSession {
         return text
     }
 
-    /// Filters `all`, which has one item for each log entry, as `neededInput` filters the log.
-    /// `item` builds the replacement item for a workspace file's entry.
+    /// Filters `all` in the same way as `neededInput`. `all` must have one item for each log entry. The closure `item`
+    /// builds the replacement for the entry of a workspace file.
     private func keepingNeeded<Item>(_ all: [Item], _ item: (InputLogEntry) -> Item) -> [Item] {
         let places = log.outsidePlaces
         if places.isEmpty { return all }
@@ -249,19 +249,19 @@ package final class LearnerSession {
         simulation.settle()
         home.willTakeEntry(log.entries.count)
         log.append(input, terminal: name)
-        // A proof omits unread workspace files, so their entries must have no side effects.
+        // A proof omits unread workspace files, so logging such a file must have no side effects.
         if case .outside = input { return }
         simulation.noteInput()
         answers.noteInput()
         programs.lookForEdits()
     }
 
-    /// The position of the newest input in `inputLog`. Entries that the cluster has asked for may follow it.
+    /// The index of the newest input in `inputLog`. Later entries may hold answers that the cluster requested.
     package var newestInputIndex: Int {
         log.entries.lastIndex { !$0.input.isAskedFor } ?? -1
     }
 
-    /// Ignores files that cannot be written: the learner's machine may supply anything.
+    /// Writes or removes a file. Failures are ignored, because the learner's machine may supply anything.
     private func put(_ contents: [UInt8]?, at path: String) {
         guard let contents else {
             try? master.files.remove(path)
@@ -294,8 +294,7 @@ package final class LearnerSession {
         expectAnswers()
     }
 
-    /// Passes the recorded results that precede a replay's next input to the editor, the downloads
-    /// and the answers.
+    /// In a replay, passes the recorded results that precede the next input to `editor`, `downloads` and `answers`.
     private func expectAnswers() {
         let entries = upcoming.prefix(while: \.input.isAskedFor)
         editor.expect(entries.map(\.input))
@@ -317,8 +316,8 @@ package final class LearnerSession {
         for call in calls.open { feed(.client(ClientInput(call: call, .leave)), to: "") }
     }
 
-    /// Runs the cluster until `isDone`, and processes client inputs meanwhile: live inputs in real time, or
-    /// those of a replay. Both modes stop at the end of the same instant, and take no input after `isDone`.
+    /// Runs the cluster until `isDone`, while processing client inputs. The inputs are either live or replayed. In both
+    /// cases, the run stops at the end of the same instant, and takes no input once `isDone` returns true.
     ///
     /// Returns false if Ctrl-C has ended the wait.
     func advanceWithClients(limit: Duration, until isDone: () -> Bool) -> Bool {

@@ -5,7 +5,7 @@ import Userland
 
 /// The shell that a terminal of the master runs: reads lines until Ctrl-D or `exit`.
 ///
-/// After each line it tells the terminal how the line ended.
+/// After each line, the shell reports the line's result to the terminal.
 struct LoginShell: Program {
     let terminal: SessionTerminal
     let control: SessionControl

@@ -20,7 +20,7 @@ struct MasterHost {
         "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/root/bin",
     ]
 
-    /// The prompt in the labs has a dollar sign even for root.
+    /// The shell profile. As in the labs, the prompt ends in a dollar sign even for root.
     static let profile = #"PS1='[\u@\h \W]$ '"# + "\nalias quit=exit k=kubectl ll='ls -l'\n"
 
     /// The `.bashrc` of the default cluster's master, with etcdctl set up.
@@ -53,7 +53,7 @@ struct MasterHost {
         if cluster.topology.profile?.hasMinikube == true {
             own["minikube"] = MinikubeProgram(cluster: cluster, control: control)
         }
-        // The programs in etcd's release archives. They can run after a user has unpacked an archive.
+        // Register the programs from etcd's release archives. They can run after a user has unpacked an archive.
         for version in EtcdRelease.versions {
             catalog["etcdctl-\(version)"] = EtcdctlProgram(cluster: cluster, version: version)
             catalog.declare(.looks, ["etcdctl-\(version)"])
@@ -72,13 +72,12 @@ struct MasterHost {
         catalog.declare(.looks, ["draw", "etcdctl", "timeline", "trace", "traffic", "why"])
         catalog.declare(.looks, ["race --list", "step --list"])
         catalog.declare(.launches, ["ssh"])
-        // `undo` takes these back, but they change nothing in the cluster.
+        // These commands change nothing in the cluster, but `undo` still reverts them.
         catalog.declare(.waits, ["clock", "terminal"])
         if cluster.real != nil { SimulatedOnly.replacePrograms(in: &catalog, control: control) }
         let node = cluster.terminalMachine
         do throws(FileError) {
-            // Prepare all hosts now. A data folder would store files added later, and keep them
-            // after an upgrade.
+            // Prepare all hosts now. Files added later would be stored in a data folder, and would survive an upgrade.
             for host in cluster.keepsDisks ? cluster.machines : [node] { try login.prepare(host) }
             try node.files.put("/root/.bashrc", bashrc)
         } catch { throw ClusterError("cannot lay out the master's programs: \(error.text)") }

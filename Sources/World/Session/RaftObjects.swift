@@ -4,7 +4,7 @@ import Diagnosis
 import Encoding
 import Etcd
 
-/// Describes an etcd of several members as objects, so that a goal can judge it even while it answers no client.
+/// Describes a multi-member etcd as objects, so that a goal can check it even while etcd serves no clients.
 ///
 /// ```
 /// raft/cluster has {.groups} = etcd1,etcd2 etcd3,etcd4,etcd5
@@ -17,7 +17,7 @@ struct RaftObjects {
     private let group: EtcdGroup
     private let sides: EtcdSides
 
-    /// Nil for an etcd of one member.
+    /// Returns nil if etcd has a single member.
     init?(_ cluster: Cluster) {
         guard let group = cluster.etcdGroup, let sides = EtcdSides(cluster) else { return nil }
         self.group = group
@@ -29,7 +29,7 @@ struct RaftObjects {
         whole.object?.map { "\($0.0)=\(JSONPath.text($0.1))" } ?? []
     }
 
-    /// The object `cluster`, or that of a member; nil for any other name, and for a member that has been removed.
+    /// Returns the object `cluster`, or a member's object. Returns nil for any other name, and for a removed member.
     func object(named name: String) -> Value? {
         if name == "cluster" { return whole }
         guard sides.voters.contains(name), let member = group.member(name) else { return nil }
@@ -61,7 +61,7 @@ struct RaftObjects {
         ]
     }
 
-    /// A leader that is cut off keeps its role for a moment, so the one with the latest term counts.
+    /// The leader with the latest term. There may be several leaders, because a leader that is cut off steps down late.
     private var leader: String? {
         let leaders = sides.sides.joined().compactMap { name in
             group.member(name)?.standing.flatMap {
@@ -71,7 +71,7 @@ struct RaftObjects {
         return leaders.max { $0.term < $1.term }?.name
     }
 
-    /// For each key, the short values in the member's log that the member does not know to be committed.
+    /// Returns, by key, the short values that are in the member's log but beyond its commit index.
     private static func uncommitted(in member: EtcdMember) -> Value {
         var values: Value = [:]
         guard let standing = member.standing, standing.lastIndex > standing.commitIndex else {

@@ -8,7 +8,7 @@ import Simulation
 extension RecordingText {
     /// What is wrong with the text of a recording, and where.
     package struct SyntaxError: Error, Sendable, CustomStringConvertible {
-        /// Counted from 1.
+        /// The line number, counted from 1.
         package var line: Int
         package var message: String
 
@@ -32,16 +32,16 @@ extension RecordingText {
         return release
     }
 
-    /// Normalizes line ends and trailing spaces, which mail programs and editors change, to the
-    /// form that `rendered` writes. The learner's name is removed.
+    /// Normalizes line endings and removes trailing spaces, because mail programs and editors
+    /// change the white space that `rendered` writes. Also removes the learner's name.
     package static func withOwnLineEnds(_ text: String) -> String {
         lines(of: text).map { $0.trimmedEnd + "\n" }.joined()
     }
 
     /// Parses a recording. Digests are not checked here: a replay renders them again and compares.
     ///
-    /// - Throws: For text that `rendered` would not write, such as that of another release, and for impossible
-    ///   sessions. `StoredFormats` reads stored files.
+    /// - Throws: If the text is not in the format that `rendered` writes (for example, it is from another release), or
+    ///   if the session is impossible. Use `StoredFormats` to read stored files.
     package static func parse(_ text: String) throws(SyntaxError) -> SessionRecording {
         var parser = RecordingParser()
         var number = 0
@@ -305,7 +305,7 @@ private struct RecordingParser {
 }
 
 extension Substring {
-    /// Without the blanks and tabs at its end.
+    /// The text without its trailing spaces and tabs.
     package var trimmedEnd: Substring {
         var bytes = utf8
         while bytes.last == 32 || bytes.last == 9 { bytes = bytes.dropLast() }

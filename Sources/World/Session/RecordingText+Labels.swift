@@ -2,7 +2,7 @@ import Encoding
 
 /// The labels of a proof, which can be read without a replay. Their format is the same in every release.
 ///
-/// A proof may end with a line `learner NAME`. It is a label: no digest covers it, and no replay reads it.
+/// A proof may end with a line `learner NAME`. That line is only a label: no digest covers it, and no replay reads it.
 extension RecordingText {
     /// How the line with the name begins.
     package static let learnerMark = "learner "
@@ -14,7 +14,7 @@ extension RecordingText {
         return takeLearner(from: &lines)
     }
 
-    /// The lab that the proof `text` has opened last. Only that line is parsed.
+    /// Returns the last lab that was opened in the proof `text`. Only the line that names the lab is parsed.
     package static func lab(of text: String) -> String? {
         let mark = " . lab ".utf8
         let line = TextFile.lines(text).last {
@@ -35,7 +35,7 @@ extension RecordingText {
         TextFile.lines(withOwnLineEnds(text)).last != "end"
     }
 
-    /// The seed of the proof that begins with `text`.
+    /// The proof's seed. `text` need only be the beginning of the proof.
     package static func seed(of text: String) -> UInt64? {
         text.prefix(100).firstMatch(of: /[\r\n]seed (\d+)/.matchingSemantics(.unicodeScalar))
             .flatMap { UInt64($0.1) }
@@ -55,7 +55,7 @@ extension RecordingText {
         return lines
     }
 
-    /// Removes the empty lines at the end, and the name.
+    /// Removes the trailing empty lines and the line with the learner's name. Returns that name.
     private static func takeLearner(from lines: inout [Substring]) -> String? {
         var name: String?
         while let last = lines.last,

@@ -31,12 +31,12 @@ import Simulation
 /// The `seal` lines hold the session's result (see `Seal`). A replay does not read them. The last
 /// one is a checksum of all lines above it.
 ///
-/// No line ends in a blank, so blanks that an editor adds there can be dropped.
+/// No line ends in a space, so any trailing spaces that an editor adds can be dropped.
 package struct RecordingText: Sendable {
     package var recording: SessionRecording { didSet { knownLines = nil } }
     /// The line of each entry of `recording`, if the session has built them already.
     var knownLines: [String]?
-    /// For each `told` line, the output since the previous one; nil for a text without digests.
+    /// For each `told` line, the output since the previous `told` line; nil for a text without digests.
     package var outputs: [[UInt8]]?
 
     /// The words of each `seal` line, except for the checksum line.
@@ -45,7 +45,7 @@ package struct RecordingText: Sendable {
     /// The release that the first line names.
     package var release = RecordingText.currentRelease
 
-    /// The running release. The first line of a recording names it as its format.
+    /// The current release. A recording's first line uses this number as its format version.
     package static let currentRelease = 7
 
     /// The start of the first line. The number of the release follows it.
@@ -54,7 +54,7 @@ package struct RecordingText: Sendable {
     /// The first line of a console text that ends with a proof. It is the same in every language.
     package static let consoleTextHead = "## Kubarium console text"
 
-    /// Whether a file with these first bytes is a recording of any release, or a console text that ends with one.
+    /// Whether these bytes start a recording from any release, or a console text that ends with a recording.
     package static func begins(_ bytes: [UInt8]) -> Bool {
         bytes.starts(with: magic.utf8) || bytes.starts(with: consoleTextHead.utf8)
     }
@@ -104,7 +104,7 @@ package struct RecordingText: Sendable {
     {
         let digestBytes = 1 + DigestChain().hex.utf8.count
         func exceeds(told: Int) -> Bool { plainBytes + (told + 1) * digestBytes > limit }
-        // The first test is an upper bound that needs no counting. Only huge sessions need the second.
+        // The first test uses a cheap upper bound. Only huge sessions reach the second test, which counts the entries.
         return exceeds(told: recording.entries.count)
             && exceeds(told: recording.entries.count { $0.input == .commandFinished })
     }
@@ -130,7 +130,7 @@ package struct RecordingText: Sendable {
         let head = "@\(entry.instant.nanosecondsSinceEpoch) \(terminal) "
         let words = Self.words(entry.input)
         guard words.utf8.last == 32 else { return head + words }
-        // No line may end in a space. Escape a typed space, and drop the separator before an empty text.
+        // No line may end in a space. Escape a trailing space that was typed; otherwise drop the trailing separator.
         let isTyped =
             switch entry.input {
             case .line(let text), .word(let text): !text.isEmpty

@@ -4,8 +4,8 @@ import Transcript
 extension String {
     /// The text as a screen would show it: without colours, and without erased or overwritten text.
     ///
-    /// Copied screens contain such codes. A recording made by `script` contains every keystroke,
-    /// such as `kubectl exxc`, some backspaces, and then `ec`.
+    /// Copied screens contain terminal control codes. A recording made by `script` contains every
+    /// keystroke, such as `kubectl exxc`, some backspaces, and then `ec`.
     package var withoutTerminalCodes: String {
         guard utf8.contains(where: { $0 == 27 || $0 == 13 || $0 == 8 || $0 == 7 }) else {
             return self
@@ -59,7 +59,7 @@ private struct ScreenLine {
     /// A wide character is followed by an empty cell.
     private var cells: [String] = []
     private var cursor = 0
-    /// The limit for cursor movements, however large the number in a sequence is.
+    /// The limit for a cursor movement, in columns. A larger number in an escape sequence is reduced to this limit.
     private static let mostColumns = 10_000
 
     mutating func put(_ scalar: Unicode.Scalar) {

@@ -6,7 +6,7 @@ import Races
 package import Simulation
 package import Transcript
 
-/// A session as a console: each command runs at pace instant, up to the limits of `CommandLimit`.
+/// A session as a console. Each command runs at the `instant` pace, up to the limits of `CommandLimit`.
 package final class SessionConsole: Console {
     package let session: LearnerSession
     private let limit: Duration
@@ -52,7 +52,7 @@ package final class SessionConsole: Console {
         let prompt = terminal.prompt ?? ""
         let (output, record) = terminal.takeOutputAndRecord()
         var lines = Self.lines(output)
-        // Transcripts call the lab's namespace `default`.
+        // Transcripts refer to the lab's namespace as `default`.
         if let own = session.cluster.real?.cluster.namespace {
             lines = lines.map { $0.replacing(own, with: "default") }
         }
@@ -88,7 +88,7 @@ package final class SessionConsole: Console {
         _ = advance(until: isDone, terminal, limit: Defaults.interruptLimit)
     }
 
-    /// Waits for the command to end. Returns the limit that interrupted it; nil if it ended by itself.
+    /// Waits for the command to end. Returns the limit that interrupted the command; nil if there was none.
     package func waitForPrompt(_ terminal: SessionTerminal) -> CommandLimit? {
         let isDone = { terminal.isWaiting || terminal.hasEnded }
         let reached = advance(until: isDone, terminal, limit: limit)

@@ -61,7 +61,7 @@ package final class SessionControl: Sendable {
         }
     }
 
-    /// Whether pace step holds reconciles. It does not during the boot.
+    /// Whether the `step` pace holds back reconciles. False during the boot.
     var holdsReconciles: Bool {
         get { state.value.holdsReconciles }
         set {
@@ -75,7 +75,7 @@ package final class SessionControl: Sendable {
     /// Returns whether `why` has found a cause since the last call.
     package func takeWhyFoundCause() -> Bool { exchange(&state.value.whyFoundCause, with: false) }
 
-    /// The language of `why` and `draw`. It is set by an entry of the recording, since it changes their output.
+    /// The language of `why` and `draw`. It affects their output, so it is set by an entry in the recording.
     package internal(set) var language: Language {
         get { state.value.language }
         set { state.value.language = newValue }
@@ -103,8 +103,8 @@ package final class SessionControl: Sendable {
         simulation.reconciles.setClosed(pace == .step && holdsReconciles, in: simulation)
     }
 
-    /// Runs a typed command. If it waits for the cluster, reconciles are released, because
-    /// `kubectl wait` would otherwise never end. If any reconcile ran, `terminal` shows a notice.
+    /// Runs a typed command. If the command waits for the cluster, held reconciles are released, because `kubectl wait`
+    /// would otherwise never end. If any reconcile ran, `terminal` shows a notice.
     func run(at terminal: SessionTerminal, _ command: () async -> Int32) async -> Int32 {
         defer { for generator in traffic.generators { generator.checkSoon() } }
         guard simulation.reconciles.isClosed else { return await command() }
@@ -149,7 +149,7 @@ package final class SessionControl: Sendable {
         }
     }
 
-    /// The terminal that has the keyboard: `terminal`, unless the learner has clicked another one in a page since.
+    /// The terminal that has the keyboard: `terminal`, unless the learner has since clicked another one in a page.
     ///
     /// A click is not recorded, so no verdict may depend on this.
     package var front: String {

@@ -1,11 +1,11 @@
 package import Userland
 import Simulation
 
-/// The editor behind `vi`: text from a replay, text prepared in advance, or the learner's editor.
+/// The editor behind `vi`. The edited text comes from a replay, from prepared text, or from the learner's editor.
 ///
 /// In each case the result is recorded in the session's log.
 package final class SessionEditor: Sendable {
-    /// Returns the new contents of the file, or nil if there is no screen. It may suspend only in `Simulation.standStill`.
+    /// Returns the file's new contents, or nil without a screen. It may suspend only in `Simulation.standStill`.
     package typealias Edit = @Sendable (EditRequest) async -> [UInt8]?
 
     private let body: Confined<Edit?>
@@ -23,7 +23,7 @@ package final class SessionEditor: Sendable {
         package let isShown: Bool
     }
 
-    /// One for each `editor` entry of the session's log.
+    /// The opened files, one for each `editor` entry in the session's log.
     package var openedFiles: [Opened] { opened.value }
 
     init(_ simulation: Simulation, log: SessionLog) {
@@ -87,7 +87,7 @@ package final class SessionEditor: Sendable {
             })
     }
 
-    /// Updates the log as if the editor had exited now, so that closing the window loses no saved text.
+    /// Logs the saved text as if the editor had just exited. That text then survives if the learner closes the window.
     private func note(
         _ contents: [UInt8], at path: String, of request: EditRequest, from start: Int,
         _ terminal: SessionTerminal

@@ -4,9 +4,9 @@ import Simulation
 final class SessionLog: Sendable {
     private struct State {
         var entries: [InputLogEntry] = []
-        /// The indices of the entries that bring something from the workspace folder.
+        /// The indices of the entries that come from the workspace folder.
         var outsidePlaces: [Int] = []
-        /// The lines of the first entries, built on demand.
+        /// The cached text lines for the entries that have been rendered so far.
         var lines: [String] = []
     }
 
@@ -20,7 +20,7 @@ final class SessionLog: Sendable {
 
     var entries: [InputLogEntry] { state.value.entries }
 
-    /// The indices of the entries that bring something from the workspace folder. Order: ascending.
+    /// The indices of the entries that come from the workspace folder, in ascending order.
     var outsidePlaces: [Int] { state.value.outsidePlaces }
 
     /// Each entry's line in a `RecordingText`. A line is built once, because the prompt saves the
@@ -35,7 +35,7 @@ final class SessionLog: Sendable {
         return state.value.lines
     }
 
-    /// Replaces the entries from `start` on.
+    /// Replaces the entry at `start` and all later entries.
     func replace(from start: Int, with inputs: [SessionInput], terminal: String) {
         state.value.entries.removeSubrange(start...)
         state.value.outsidePlaces.removeAll { $0 >= start }

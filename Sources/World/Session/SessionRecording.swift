@@ -3,7 +3,7 @@ package import Phrases
 package import Machine
 package import Simulation
 
-/// A session as data: what it was made from, and everything that came into it from outside.
+/// A session as data: its initial configuration, and all its inputs.
 ///
 /// A replay feeds each entry at its instant. Nothing else affects a session, so the replay shows
 /// the same screens, byte for byte.
@@ -19,12 +19,12 @@ package struct SessionRecording: Sendable, Hashable {
     package var options = ClusterOptions()
     /// Whether the file lacks the `options`, so that they must be given on the command line again.
     package var lacksOptions = false
-    /// The pace at the start: `clock` shows it.
+    /// The initial pace. It is recorded because `clock` prints it.
     package var pace: Pace
-    /// The help and mistakes that `undo` does not reset, sorted: steps whose solution was shown, such
-    /// as `03-downward-env/create`, hints that were taken, and questions that were answered wrongly.
+    /// The sorted penalties that `undo` does not reset. A penalty is a step whose solution was shown (such as
+    /// `03-downward-env/create`), a hint that was taken, or a question that was answered wrongly.
     package var spent: [String]
-    /// In the order of arrival.
+    /// The inputs, in order of arrival.
     package var entries: [InputLogEntry]
 
     package init(
@@ -49,7 +49,7 @@ package struct SessionRecording: Sendable, Hashable {
         entries.compactMap { if case .lab(let name) = $0.input { name } else { nil } }
     }
 
-    /// The language in which its last line was typed; nil if none was.
+    /// The session's language when the last line was typed; nil if no line was typed.
     package var language: Language? {
         for case .language(let language) in entries.reversed().lazy.map(\.input) { return language }
         return entries.contains(where: \.input.isLine) ? .english : nil
@@ -81,16 +81,16 @@ package struct InputLogEntry: Sendable, Hashable, Codable {
     }
 }
 
-/// A step that a session has taken over from an earlier attempt.
+/// A step whose result a session has carried over from an earlier attempt.
 package struct CarriedStep: Sendable, Hashable, Codable {
     package var name: String
-    /// What the step was worth.
+    /// The number of points that the step was worth.
     package var points: Int
-    /// Whether its solution was shown, so that it earned nothing.
+    /// Whether the step's solution was shown. If so, the step earned no points.
     package var isShown: Bool
-    /// The release in which it was done.
+    /// The release in which the step was completed.
     package var release: Int
-    /// The version of the lab in which it was done; nil if that is not known.
+    /// The version of the lab in which the step was completed; nil if that is not known.
     package var version: UInt32?
 
     package init(name: String, points: Int, isShown: Bool, release: Int, version: UInt32? = nil) {
@@ -107,7 +107,7 @@ package enum SessionInput: Sendable, Hashable, Codable {
     /// A terminal is opened.
     case open
     case line(String)
-    /// One of Kubarium's own commands, typed at the prompt of a shell in a container.
+    /// A Kubarium command that was typed at the prompt of a shell in a container.
     case word(String)
     /// Ctrl-D.
     case endOfFile
@@ -121,7 +121,7 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case editorFile(path: String, contents: [UInt8])
     /// A file or folder in the workspace was added, changed or removed.
     case outside(path: String, OutsideFile)
-    /// A file of the home was written as a program writes it, for example by the page's editor; nil if removed.
+    /// A file in the home was written as if by a program. The page's editor does this. Nil contents remove the file.
     case file(path: String, contents: [UInt8]?)
     /// A lab was opened from outside: `kubarium run N`.
     case lab(String)
@@ -129,21 +129,21 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case labFile(path: String, contents: [UInt8])
     /// `why` and `draw` use this language from now on; a session begins in English.
     case language(Language)
-    /// Marks the instant at which the terminal's command was over and its output was collected. A replay collects the
-    /// output at the same instant. Without a running command, it marks a check of the cluster's state.
+    /// Marks the instant at which the terminal's command ended and its output was collected. A replay collects the
+    /// output at the same instant. If no command is running, the entry marks a check of the cluster's state.
     case commandFinished
     /// `skip` starts (true) or stops (false) typing the solution of a course's lab.
     case courseTypes(Bool)
     /// A client outside has sent something.
     case client(ClientInput)
-    /// A step keeps its result from an earlier attempt, because a replay no longer earns its points.
+    /// A step keeps its result from an earlier attempt, because replaying the step no longer earns its points.
     case carried(CarriedStep)
     /// A command has got something from a mirror or from the Internet.
     case download(Download)
     /// Something on the learner's computer, such as a controller program, has answered the cluster.
     case answer(RecordedAnswer)
 
-    /// Whether this input is logged during a running command, which requests it again in a replay.
+    /// Whether a running command asks for this input, as it does for a download. A replayed command asks again.
     var isAskedFor: Bool {
         switch self {
         case .editor, .editorFile, .download, .answer: true

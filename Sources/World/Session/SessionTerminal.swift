@@ -109,7 +109,7 @@ package final class SessionTerminal: ShellTerminal, EditingTerminal, Sendable {
 
     private func nextLine(prompt: String) async throws(TerminalReadError) -> String? {
         if simulation.isShutDown { throw .cancelled }
-        // The continuation prompt gets no terminal name, because transcripts recognise it by `> `.
+        // The continuation prompt gets no terminal name, because transcripts recognise that prompt by its leading `> `.
         let isPlain = name.isEmpty || prompt.isEmpty || prompt == "> "
         let shown = isPlain ? prompt : "(\(name)) " + prompt
         if !shown.isEmpty, !state.value.isAtLineStart { show([10]) }
@@ -174,7 +174,7 @@ package final class SessionTerminal: ShellTerminal, EditingTerminal, Sendable {
         set { state.value.loginShell = newValue }
     }
 
-    /// Copies the definitions of `script` to the login shell, and updates a waiting prompt's directory.
+    /// Copies the definitions of `script` to the login shell, and updates the directory in the current prompt.
     func inherit(from script: ScriptRun) {
         guard let loginShell else { return }
         let before = loginShell.prompt
@@ -252,12 +252,12 @@ package final class SessionTerminal: ShellTerminal, EditingTerminal, Sendable {
         return (takeOutput(), record)
     }
 
-    /// The pending output of `takeOutput`, split wherever its origin changes.
+    /// The output that `takeOutput` would return, split into parts by origin.
     package var outputParts: [CommandRecord.OutputPart] {
         state.value.output.completing(.empty).parts
     }
 
-    /// How much `takeOutput` would give. Unit: bytes.
+    /// How many bytes `takeOutput` would return.
     var outputSize: Int { state.value.output.bytes.count }
 
     /// The number of lines that `takeOutput` would return.

@@ -1,9 +1,9 @@
 import Simulation
 
-/// What programs have written to a terminal, and where each part of it has come from.
+/// The output that programs have written to a terminal, and the origin of each part of that output.
 struct TerminalOutput {
     private(set) var bytes: [UInt8] = []
-    /// The parts that were computed from typed text alone.
+    /// The ranges of output that were derived only from typed text.
     private var invented: [Range<Int>] = []
     /// Where each origin begins.
     private var origins: [(start: Int, origin: Origin)] = []
@@ -40,7 +40,7 @@ struct TerminalOutput {
     private func completing(_ record: CommandRecord, within bounds: Range<Int>) -> CommandRecord {
         var record = record
         record.inventedLines = invented.filter(bounds.overlaps).flatMap { whole in
-            // A line does not count as invented if part of it has another origin.
+            // Drop partial lines at the ends of the range, because the rest of such a line has another origin.
             let range = whole.clamped(to: bounds)
             var part = bytes[range]
             if range.lowerBound > bounds.lowerBound, bytes[range.lowerBound - 1] != 10 {

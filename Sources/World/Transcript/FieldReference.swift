@@ -1,5 +1,5 @@
-/// A value of an object in the cluster, named in a lab instead of written down: addresses, nodes and
-/// generated names differ from cluster to cluster.
+/// A reference to a field of a cluster object. Labs use references instead of literal values,
+/// because addresses, nodes and generated names differ between clusters.
 ///
 /// ```
 /// ${pod/downward .status.podIP}

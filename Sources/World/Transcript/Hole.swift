@@ -1,11 +1,11 @@
-/// A place in an expected line where the text may vary, and what it must look like there.
+/// A placeholder in an expected line. The text may vary there, but must be of a given type.
 ///
-/// `${ip:ip}` binds: the first text found is remembered as `ip`, and later holes of that name must
-/// match the same text. `${:age}` does not bind. `${pod/web .status.podIP}` matches that field of
-/// the object in the learner's cluster, and matches nothing until the field has been read
-/// (`FieldReference`). `$${` stands for `${` itself.
+/// `${ip:ip}` is a binding hole. The first text that it matches is stored as `ip`, and later holes of that name must
+/// match the same text. `${:age}` does not bind. `${pod/web .status.podIP}` matches the value of that field in the
+/// learner's cluster; it matches nothing until the field has been read (`FieldReference`). `$${` stands for `${`
+/// itself.
 package struct Hole: Hashable, Sendable {
-    /// Empty for a hole that does not bind.
+    /// The name under which the matched text is bound; empty for a hole that does not bind.
     package var name: String
     package var type: HoleType
 
@@ -24,7 +24,7 @@ package struct Hole: Hashable, Sendable {
         type == .reference ? FieldReference(parsing: name) : nil
     }
 
-    /// As it is written in a transcript.
+    /// The hole as it is written in a transcript.
     package var source: String {
         type == .reference ? "${\(name)}" : "${\(name):\(type.rawValue)}"
     }
@@ -52,13 +52,13 @@ package enum HoleType: String, Hashable, Sendable, CaseIterable {
     case duration
     /// Base64 text.
     case base64
-    /// The value of an object, which is bound before a line is compared.
+    /// The value of an object's field. The value is bound before a line is compared.
     case reference
 
     /// The types that can be written after the colon of a hole.
     package static let written = allCases.filter { $0 != .reference }
 
-    /// Types that accept less than this one, the narrowest first.
+    /// The types that accept fewer texts than this type, narrowest first.
     ///
     /// `node` accepts the same texts as `name`, and `rv` the same as `int`; only their meaning differs.
     package var narrower: [HoleType] {

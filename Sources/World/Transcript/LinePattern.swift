@@ -9,7 +9,7 @@ package struct LinePattern: Hashable, Sendable {
         case hole(Hole)
     }
     let parts: [Part]
-    /// In the order in which they stand on the line.
+    /// The line's holes, from left to right.
     package var holes: [Hole] {
         parts.compactMap { if case .hole(let hole) = $0 { hole } else { nil } }
     }
@@ -99,7 +99,7 @@ package struct LinePattern: Hashable, Sendable {
         return parts
     }
 
-    /// Whether `line` is what is expected, given what earlier holes have found.
+    /// Whether `line` matches this pattern, given the values that earlier holes have bound.
     ///
     /// `bindings` is extended only if the line matches.
     package func matches(_ line: String, _ bindings: inout [String: String]) -> Bool {
@@ -183,7 +183,7 @@ package struct LinePattern: Hashable, Sendable {
         return line
     }
 
-    /// A line that matches exactly this text: what looks like a hole is escaped.
+    /// Returns a pattern that matches exactly `text`. Anything that looks like a hole is escaped.
     package static func literal(_ text: String) -> String {
         if let pattern = try? LinePattern(text), !pattern.hasHoles, !text.contains("$${") {
             return text

@@ -3,10 +3,10 @@ package struct OutputAlignment: Hashable, Sendable {
     package enum Line: Hashable, Sendable {
         /// The texts that the line's holes matched, in order.
         case matched(holes: [String])
-        /// The lines for which `...` stands.
+        /// The output lines that `...` matched.
         case hidden([String])
     }
-    /// One for each expected line.
+    /// One entry for each expected line.
     package var lines: [Line]
 
     package init(lines: [Line]) { self.lines = lines }

@@ -1,4 +1,4 @@
-/// An expected output: lines with holes, `...` for any lines, and how strictly to compare.
+/// An expected output. It has lines with holes, `...` for any number of lines, and options for the comparison.
 package struct OutputPattern: Sendable {
     enum Line: Sendable {
         case pattern(LinePattern, source: String)
@@ -26,7 +26,7 @@ package struct OutputPattern: Sendable {
         package var expected: String?
         /// The line found; nil if the output ends too early.
         package var found: String?
-        /// Where in the output, counted from 1.
+        /// The line number in the output, counted from 1.
         package var line: Int
 
         package init(expected: String?, found: String?, line: Int) {

@@ -1,4 +1,4 @@
-/// Makes an expected output fit a real one again, and keeps what still fits.
+/// Updates an expected output to match the actual output, and keeps the parts that still match.
 ///
 /// ```
 /// expected                        shown                        repaired
@@ -13,7 +13,7 @@ package struct OutputRepair {
     private let words: [Transcript.Word]
     private var bindings: [String: String]
 
-    /// `bindings` are what earlier holes of the transcript have found.
+    /// `bindings` are the values that earlier holes in the transcript have bound.
     package init(
         _ expected: [String], words: [Transcript.Word] = [], bindings: [String: String] = [:]
     ) {
@@ -101,7 +101,7 @@ package struct OutputRepair {
         }
     }
 
-    /// In the order of preference among moves of equal cost.
+    /// Returns the possible moves. Among moves of equal cost, the earlier one is preferred.
     private func possibleMoves(_ row: Int, _ column: Int, _ output: [String]) -> [Move] {
         guard row < expected.count else { return [.insert] }
         let line = expected[row]
@@ -149,7 +149,7 @@ package struct OutputRepair {
 
     // MARK: - Words of a line
 
-    /// The line as shown, with the words of `pattern` where they match.
+    /// Returns the repaired `line`. If a word still matches the corresponding part of `pattern`, that part is kept.
     private mutating func repairedLine(_ pattern: String, _ line: String) -> String {
         if let whole = try? LinePattern(pattern), whole.matches(line, &bindings) { return pattern }
         let old = pattern.split(separator: " ").map(String.init)

@@ -54,7 +54,7 @@ package struct Prompt: Hashable, Sendable {
         character.isLetter || character.isNumber || character == "-" || character == "_"
     }
 
-    /// `[user@host dir]$ `, the blank included if it is there.
+    /// Returns the end of a prompt such as `[user@host dir]$ `, including the trailing space if there is one.
     private static func hostPromptEnd(_ line: Substring) -> Substring.Index? {
         guard line.hasPrefix("["), let close = line.firstIndex(of: "]"),
             line[..<close].contains("@"), line[..<close].contains(" ")
@@ -62,7 +62,7 @@ package struct Prompt: Hashable, Sendable {
         return signEnd(line, line.index(after: close))
     }
 
-    /// `/ $ `, `~ # `, `/etc $ `: a directory, a blank, a sign.
+    /// Returns the end of a prompt such as `/ $ `, `~ # ` or `/etc $ `: a directory, a space, and a sign.
     private static func containerPromptEnd(_ line: Substring) -> Substring.Index? {
         guard line.hasPrefix("/") || line.hasPrefix("~"), let blank = line.firstIndex(of: " ")
         else {

@@ -20,7 +20,7 @@ package struct SessionScript: Sendable {
     /// How many titles it has.
     package private(set) var titleCount = 0
 
-    /// `preamble` gives a command to type after each title, from the title's number.
+    /// `preamble` receives a title's number, and returns a command to type after that title.
     package init(_ text: String, preamble: ((Int) -> String)? = nil) throws(Mistake) {
         var title = ""
         for (index, line) in TextFile.lines(text).enumerated() where !line.isEmpty {
@@ -42,7 +42,7 @@ package struct SessionScript: Sendable {
         }
     }
 
-    /// Types each command, and describes the claims that do not hold.
+    /// Types each command, and returns a description of each expectation that is not met.
     package func failures(typing type: ([String]) -> [String]) -> [String] {
         steps.flatMap { step in
             let text = "\n" + type(step.input).joined(separator: "\n") + "\n"

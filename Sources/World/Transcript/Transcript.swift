@@ -12,9 +12,9 @@ import Encoding
 /// Error from server (NotFound): pods "nope" not found
 /// [1]
 /// ```
-/// A line `=== name words` opens a section; its words say how outputs in it are compared. Text
-/// before the first section belongs to an unnamed section. A number in brackets alone on the last
-/// line of an output is the command's exit code.
+/// A line `=== name words` opens a section. The words say how the section's outputs are compared.
+/// Text before the first section belongs to an unnamed section. If an output's last line is only a
+/// number in brackets, that number is the command's exit code.
 package struct Transcript: Sendable, Hashable {
     package var sections: [Section]
 
@@ -69,7 +69,7 @@ package struct Transcript: Sendable, Hashable {
 
         package static let editors = ["vi", "vim", "nano", "edit"]
 
-        /// Whether the lines below the command are the file as an editor left it.
+        /// Whether the lines below the command are a file's content after editing.
         package var isEditor: Bool {
             let words = input.first?.parts(between: " ", omittingEmpty: true) ?? []
             guard let program = words.first, Self.editors.contains(program)
@@ -110,7 +110,7 @@ private struct TranscriptParser {
     private var sections: [Transcript.Section] = []
     private var section = Transcript.Section(name: "")
     private var command: Transcript.Command?
-    /// Whether a `> ` line would still be a continuation: only right below the command line.
+    /// Whether a `> ` line would continue the command. This is true only directly below the command line.
     private var isInput = false
 
     mutating func take(_ line: String, at number: Int) throws(Transcript.SyntaxError) {

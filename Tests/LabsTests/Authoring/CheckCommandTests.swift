@@ -39,7 +39,7 @@ struct CheckCommandTests {
         return Array(("\n" + text).components(separatedBy: "\n== ").dropFirst())
     }
 
-    /// A test case has a time limit, so its work must not grow with the number of a lab's routes.
+    /// Splits all routes of a lab except the first into fixed-size batches, because a test case has a time limit.
     static func batchesAfterFirstRoute(of lab: String) throws -> [Batch] {
         let routes = try texts(ofRoutesOf: lab)
         let size = 40
@@ -48,7 +48,7 @@ struct CheckCommandTests {
         }
     }
 
-    /// Plays `batch` in a temporary folder. `options` returns further arguments for that folder, and `inspect` then looks at it.
+    /// Plays `batch` in a temporary folder. `options` returns extra arguments. `inspect` then checks the folder.
     private func play(
         _ batch: Batch, options: @escaping @Sendable (String) -> [String] = { _ in [] },
         inspect: @escaping @Sendable (String) throws -> Void = { _ in }
@@ -129,7 +129,7 @@ struct CheckCommandTests {
     }
 
     @Test(
-        "scripts that run different amounts of the lab's solution pass or fail independently of each other"
+        "scripts that share the beginning of the lab's solution pass or fail independently"
     )
     func sharedBeginning() async throws {
         let routes = [

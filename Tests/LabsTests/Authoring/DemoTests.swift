@@ -116,7 +116,7 @@ struct DemoTests {
         #expect(player.press(.next, at: now) == [])
     }
 
-    @Test("the key b goes back to the start of the step, and a second b to the previous step")
+    @Test("pressing b once restarts the step, and pressing it twice goes to the previous step")
     func back() throws {
         var player = try Self.player()
         for _ in 0..<2 { _ = player.press(.next, at: .zero) }

@@ -15,8 +15,7 @@ import Transcript
 private struct ExampleLab: ~Copyable {
     let root = FileManager.default.temporaryDirectory.path + "/labs-" + UUID().uuidString
 
-    /// Writes the lab, and replaces `old` with `new` in the file whose name ends in `file`, or in
-    /// all files by default.
+    /// Writes the lab, and replaces `old` with `new` in the file whose name ends in `file` (by default, in all files).
     init(changing file: String = "", _ old: String = "", to new: String = "") throws {
         for (name, contents) in try Self.files() {
             let path = root + "/" + name
@@ -195,7 +194,7 @@ struct LintTests {
     }
 
     @Test(
-        "lint reports a guard that protects a field which has no value",
+        "lint reports a guard on a field that has no value",
         arguments: [
             ("shop .metadata.uid", 0), ("shopp .metadata.uid", 1), ("shop .metadata.uuid", 1),
         ])

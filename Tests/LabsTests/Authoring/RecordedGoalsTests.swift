@@ -10,9 +10,9 @@ import Transcript
 @testable import Authoring
 @testable import Labs
 
-@Suite("The goals that record takes from a session", .contained)
+@Suite("The goals that `record` derives from a session", .contained)
 struct RecordedGoalsTests {
-    @Test("a file that is saved in an editor, and `kubectl edit`, become commands of the solution")
+    @Test("saving a file in an editor and using `kubectl edit` are recorded as solution commands")
     func editors() throws {
         let console = SessionConsole(
             try LabWorkbench(library: nil, texts: Texts(.english)).session(seed: 3, pace: .instant)

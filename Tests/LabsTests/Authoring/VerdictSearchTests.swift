@@ -61,7 +61,7 @@ struct VerdictSearchTests {
     }
 
     @Test(
-        "lint reports goals that a wrong command also meets, such as a dry run or another object",
+        "lint reports a goal that is also met by a wrong command, such as a dry run or a command on another object",
         arguments: ["kubectl", "k"])
     func otherVariants(program: String) async throws {
         let output = try await lint(
@@ -90,7 +90,7 @@ struct VerdictSearchTests {
         ] { #expect(output.contains("`harmless: \(variant)`"), "\(output)") }
     }
 
-    @Test("lint reports goals that a shortcut meets in place of the whole solution")
+    @Test("lint reports goals that can be met by a shortcut instead of the whole solution")
     func shortcuts() async throws {
         let output = try await lint(
             """

@@ -24,7 +24,7 @@ struct DrillTests {
     }
 
     @Test(
-        "each fault yields a drill in both languages at each level, and each lab without puzzles has a matching drill"
+        "each fault yields a drill at each level and in both languages; each lab without puzzles has a matching drill"
     )
     func catalog() throws {
         let catalog = try library.faultCatalog()

@@ -232,7 +232,7 @@ struct SealTests {
     }
 
     @Test(
-        "if a lab moves points from a finished step to an open step, an earlier proof keeps its points"
+        "an earlier proof keeps its points if the lab moves points from a finished step to an unfinished step"
     )
     func moved() throws {
         let proof = try work().proof

@@ -13,7 +13,7 @@ import Transcript
 struct CopiedScreenTests {
     private static let host = "[root@server4-master ~]$ "
 
-    /// The likeliest reading of `text` in a lab that has the command `known`.
+    /// Returns the most likely interpretation of `text` in a lab that has the command `known`.
     private func read(_ text: String, known: String = "true") throws -> ConsoleText {
         var lab = try SampleLab.lab()
         lab.transcript = try Transcript(parsing: Self.host + known + "\n")
@@ -97,7 +97,7 @@ struct CopiedScreenTests {
     }
 
     @Test(
-        "a command that is wrapped at a space is joined, but a command that fills its row is not joined with its output"
+        "a command that wraps at a space is rejoined; a command that exactly fills its row stays apart from its output"
     )
     func brokenAtBlank() throws {
         let start = "kubectl create configmap aaaaaaaaa"

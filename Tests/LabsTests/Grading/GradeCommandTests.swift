@@ -3,7 +3,7 @@ import TestSupport
 import Foundation
 import Testing
 
-/// Runs `kubarium grade` as a process, also on malicious files.
+/// Runs `kubarium grade` as a process. Some of the graded files are malicious.
 @Suite("grade, as a command", .contained)
 struct GradeCommandTests {
     /// What `kubarium` said when its output went to a full disk.

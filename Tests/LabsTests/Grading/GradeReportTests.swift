@@ -97,7 +97,7 @@ struct CopyTests {
     }
 
     @Test(
-        "hand-ins are copies if they share at least two failed commands and 80 percent of the shorter list"
+        "two hand-ins are copies if they share at least two failed commands, and 80 percent of the shorter list of them"
     )
     func threshold() {
         let whole = marks(.slip, 0..<10)
@@ -109,7 +109,7 @@ struct CopyTests {
     }
 
     @Test(
-        "failed commands that a whole class of four shares are no evidence of copying, but in a class of three they are"
+        "failed commands that all learners share suggest copying in a class of three, but not in a class of four"
     )
     func common() {
         let everyone = marks(.slip, 0..<5)
@@ -118,7 +118,7 @@ struct CopyTests {
     }
 
     @Test(
-        "as evidence of copying, a successful extra command weighs a quarter as much as a failed command"
+        "a successful extra command is a quarter as strong as a failed command as evidence of copying"
     )
     func extras() {
         let seven = marks(.extra, 0..<7)

@@ -128,7 +128,7 @@ struct JudgeTests {
         #expect(asked == ["a", "b", "interrupted", "interrupted"])
     }
 
-    /// The verdict on a console text in a lab whose three steps each ask for a ConfigMap. `+NAME` creates one.
+    /// Judges a console text in a lab whose three steps each ask for a ConfigMap. A line `+NAME` creates a ConfigMap.
     private func verdict(typing lines: String...) throws -> Verdict {
         let learner = try TestLearner()
         let text = lines.map { line in
@@ -189,7 +189,7 @@ struct JudgeTests {
     }
 
     @Test(
-        "grading replays the file that a text shows after an editor, but reports `kubectl edit` as a difference"
+        "grading replays an editor session if the text shows the saved file, but reports `kubectl edit` as a difference"
     )
     func editors() throws {
         let verdict = try verdict(
@@ -219,7 +219,7 @@ struct JudgeTests {
     }
 
     @Test(
-        "if a text fails and does not show what an editor saved, the verdict advises handing in a proof"
+        "if a console text fails and omits what an editor saved, the verdict advises handing in a proof"
     )
     func unseenEdit() throws {
         let unfinished = try verdict(typing: "nano a\n## a: 1 line added, 0 removed", "+one")

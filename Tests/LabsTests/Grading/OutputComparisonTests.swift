@@ -46,7 +46,7 @@ struct OutputComparisonTests {
         }
     }
 
-    @Test("the reported position of a mismatch is not in the AGE column, whose value may differ")
+    @Test("a mismatch is never reported in the AGE column, because ages may differ")
     func markBehindAge() {
         let row = "web    1/1     Running   0          5m10s   10.244.244.217"
         #expect(mismatches([row], with: [Self.pod[1]]).map(\.position) == [row.count - 1])
@@ -123,7 +123,7 @@ struct OutputComparisonTests {
     }
 
     @Test(
-        "a wrapped line is joined although copying has removed a space, and an edit in its second row is reported"
+        "a wrapped line is rejoined even if copying removed a space, and an edit in its second row is reported"
     )
     func brokenLine() {
         let line = "Tolerations:   node.kubernetes.io/not-ready:NoExecute op=Exists for 300s"

@@ -61,7 +61,7 @@ struct RosterTests {
         """
 
     @Test(
-        "a file is assigned to a learner by the student number in its name or by the name in the proof",
+        "a file is assigned to a learner by the student number in the file name, or by the learner's name in the proof",
         arguments: [
             (chinese, "计科2301_2023002_王芳", nil, ["王芳 (2023002)"]),
             (chinese, "liuyang_2023006", nil, ["刘洋"]),

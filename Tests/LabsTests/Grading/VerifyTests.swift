@@ -45,7 +45,7 @@ struct VerifyTests {
         #expect(differences.allSatisfy { $0.found?.hasSuffix(" changed") == true })
     }
 
-    @Test("an edited last line of a step loses the step's points, and a ^ points to the edit")
+    @Test("editing a step's last line forfeits the step's points, and a ^ points to the edit")
     func lastLine() throws {
         let lab = try RealLab.lab(Self.locking)
         let text = try demonstration(of: lab).replacing(

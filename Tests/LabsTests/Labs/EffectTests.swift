@@ -187,7 +187,7 @@ struct EffectTests {
     }
 
     @Test(
-        "`trace` shows the request of the last client on the line, and prefers a write if that client sent several"
+        "`trace` shows a request from the last client on the line, and prefers a write if there are several"
     )
     func trace() {
         for (line, head) in [
@@ -208,7 +208,7 @@ struct EffectTests {
     }
 
     @Test(
-        "`trace` names the storage or the kubelet for reads, and for writes that the storage refuses"
+        "`trace` shows whether a read reached the storage or the kubelet, and why the storage refused a write"
     )
     func lastStation() {
         type("kubectl create -f curl.yaml; kubectl create cm a; sleep 20")
@@ -246,7 +246,7 @@ struct EffectTests {
     }
 
     @Test(
-        "a `may only` goal fails if the subject has a right in another namespace or through a group"
+        "a `may only` goal fails if the subject has an extra permission in another namespace or through a group"
     )
     func rights() throws {
         let goal = "user/bob may only get,list pods"

@@ -57,7 +57,7 @@ struct FindTests {
     }
 
     @Test(
-        "a small number that no reply contained counts if typed with `answer`, but not in unrelated output"
+        "a small number that is in no reply meets a goal only through `answer`, not through unrelated output"
     )
     func counted() throws {
         let open = try OpenLab("goal: find 4\nfrom: did request resource=namespaces")
@@ -82,7 +82,7 @@ struct FindTests {
     }
 
     @Test(
-        "a value in an output longer than a screen counts only after `answer` or a filter",
+        "if the output is longer than a screen, the learner must filter it or type the value with `answer`",
         arguments: ["answer Active", "kubectl get ns -o yaml | grep phase"])
     func longOutput(_ next: String) throws {
         let open = try OpenLab(Self.phase)
@@ -94,7 +94,7 @@ struct FindTests {
     }
 
     @Test(
-        "a single line that fills more than a screen counts as a long output, except for a `seen` goal"
+        "a single line longer than a screen is treated as long output by a `find` goal, but not by a `seen` goal"
     )
     func longLine() throws {
         let command = "kubectl get --raw /openapi/v3/apis/batch/v1"
@@ -104,7 +104,7 @@ struct FindTests {
         #expect(open.window.type(command).contains(Self.request) && open.step == "s2")
     }
 
-    @Test("a value that only appeared in an editor counts after the learner types it with `answer`")
+    @Test("if a value appeared only in an editor, the learner must type it with `answer`")
     func editor() throws {
         let open = try OpenLab(Self.phase)
         open.window.host.editor = { $0.contents }

@@ -102,7 +102,7 @@ struct LabFormatTests {
     }
 
     @Test(
-        "steps without a `points:` line split the remaining points, and earlier steps get the remainder"
+        "steps without a `points:` line share the unassigned points; if the split is uneven, earlier steps get more"
     )
     func sharing() throws {
         let step = "```step NAME\ncheck: a/b is there\n```\n"

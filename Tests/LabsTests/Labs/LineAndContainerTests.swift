@@ -46,7 +46,7 @@ struct LineAndContainerTests {
     }
 
     @Test(
-        "`kubectl wait` meets a goal's value only if the field really has that value",
+        "`kubectl wait` meets a goal only if the field really has the goal's value",
         arguments: [
             ("jsonpath={.status.phase}=Active", true), ("jsonpath={.status.phase}", false),
             ("jsonpath={.metadata.name}=Active", false), ("create", false),
@@ -106,7 +106,7 @@ struct LineAndContainerTests {
     }
 
     @Test(
-        "`check` counts a background job that sent its request and printed after the last command"
+        "`check` takes into account a background job that sent its request and printed after the last command"
     )
     func lateJob() throws {
         let open = try OpenLab(Self.phase)

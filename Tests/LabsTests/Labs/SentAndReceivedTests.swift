@@ -31,7 +31,7 @@ struct SentAndReceivedTests {
         #expect((open.step == nil) == counts)
     }
 
-    @Test("check shows only the field of a request that differs from the goal")
+    @Test("`check` shows only the request field that differs from the goal")
     func sentInstead() throws {
         let open = try OpenLab(Self.price)
         open.window.type(Self.tea, #"kubectl patch cm tea -p '{"data":{"a":"b","price":"11"}}'"#)
@@ -116,7 +116,7 @@ struct SentAndReceivedTests {
     }
 
     @Test(
-        "a value without a final newline counts, even if the next output continues on the same line"
+        "a value without a final newline meets a goal, even if the next output continues on the same line"
     )
     func joined() throws {
         let open = try OpenLab("goal: find Active\nname: Find the phase")
@@ -143,7 +143,7 @@ struct SentAndReceivedTests {
         #expect((open.step == nil) == counts)
     }
 
-    @Test("assigning a variable without export counts only if the variable is already exported")
+    @Test("an assignment without `export` meets a goal only if the variable is already exported")
     func reassigned() throws {
         let open = try OpenLab("goal: did variable name=CURL_CA_BUNDLE value=/ca.crt")
         #expect(open.window.type("CURL_CA_BUNDLE=/ca.crt").contains("only if it is exported"))
@@ -169,7 +169,7 @@ struct SentAndReceivedTests {
     }
 
     @Test(
-        "an `until:` line can reopen a step's last action goal while the step waits for the cluster"
+        "an `until:` action makes the last action goal unmet again while the step still waits for a cluster state"
     )
     func lastEffectLapses() throws {
         let open = try OpenLab(
@@ -219,7 +219,7 @@ struct SentAndReceivedTests {
         #expect(open.window.type("check --all").contains("teapot"))
     }
 
-    @Test("check names an excluded value only after a command has used that value")
+    @Test("`check` names an excluded value only after a command has used that value")
     func excluded() throws {
         let open = try OpenLab(
             "goal: did run program=kubectl arguments=*tea*|*TEA* arguments!=*-o* outcome!=failed\nname: Look"

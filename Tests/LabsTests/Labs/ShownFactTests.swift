@@ -94,7 +94,7 @@ struct ShownFactTests {
         return scorecard
     }
 
-    /// Types `lines`, and returns whether they reach the goal to show the memory limit of lab 3's pod.
+    /// Types `lines`, and returns whether they meet lab 3's goal of showing the pod's memory limit.
     private func showLimit(_ lines: [String], on console: SessionConsole) throws -> Bool {
         var scorecard = try scorecard()
         var output: [String] = []
@@ -166,7 +166,7 @@ struct ShownFactTests {
         #expect(scorecard.openFacts.count == (isOfLab ? 1 : 2))
     }
 
-    @Test("output that appears during a step without output goals counts for the next step")
+    @Test("output from a step that has no output goals can meet the goals of the next step")
     func early() throws {
         var scorecard = Scorecard(try lab())
         #expect(scorecard.openFacts.isEmpty)
@@ -190,7 +190,7 @@ struct ShownFactTests {
         #expect(scorecard.openFacts.map(\.text) == ["8192"])
     }
 
-    @Test("an address that the cluster no longer has does not count")
+    @Test("an address that the cluster no longer has does not meet a goal")
     func present() throws {
         var scorecard = try scorecard()
         var view = Self.view

@@ -16,7 +16,7 @@ struct ValuesAndGuardsTests {
     private static let uid = "goal: find ${namespace/default .metadata.uid}\nname: Find the uid"
 
     @Test(
-        "a goal's value counts in any output format and through any filter",
+        "a value meets its goal in any output format and through any filter",
         arguments: [
             "-o yaml", "-o json | jq -c .", "-o jsonpath={.metadata.uid}",
             "-o yaml > f; grep uid f",
@@ -28,7 +28,7 @@ struct ValuesAndGuardsTests {
         #expect(open.step == nil && open.points == 1)
     }
 
-    @Test("a goal's phrase counts even if the output of `why` wraps it over two lines")
+    @Test("a phrase meets its goal even if the output of `why` wraps it over two lines")
     func wrapped() throws {
         let open = try OpenLab("goal: seen repository does not exist\nname: Read")
         let shown = open.window.type(
@@ -52,7 +52,7 @@ struct ValuesAndGuardsTests {
     }
 
     @Test(
-        "a value that is written and read back in one command line counts if the goal has a `from:` line"
+        "a value that one command line both writes and reads back meets a goal that has a `from:` line"
     )
     func readsBack() throws {
         let open = try OpenLab("goal: find 12\nfrom: did request verb=get resource=configmaps")
@@ -83,7 +83,7 @@ struct ValuesAndGuardsTests {
     }
 
     @Test(
-        "a value that must come from a file counts however that file is read, but not from another file",
+        "a goal that requires a value from a file accepts any way of reading that file, but no other file",
         arguments: [
             ("cat /etc/hostname", true), ("cd /etc; tr a a < hostname", true),
             ("ln -s /etc/hostname l; echo $(cat l)", true), ("cp /etc/hostname h; cat h", true),
@@ -96,7 +96,7 @@ struct ValuesAndGuardsTests {
     }
 
     @Test(
-        "a value that must come from a variable counts however it is printed, but not from another source",
+        "a goal that requires a value from a variable accepts any way of printing that variable, but no other source",
         arguments: [
             ("env", true), ("printenv HOSTNAME", true), ("sh -c 'echo $HOSTNAME'", true),
             ("sh -c set", true), (#"awk 'BEGIN { print ENVIRON["HOSTNAME"] }'"#, true),
@@ -110,7 +110,7 @@ struct ValuesAndGuardsTests {
     }
 
     @Test(
-        "a goal to write a file counts only if the text comes from the request named in `from:`",
+        "a goal to write a file is met only if the text comes from the request named in `from:`",
         arguments: [
             ("kubectl get nodes -w > f &", true), ("kubectl get no -w | tee f &", true),
             ("kubectl get nodes > f; kubectl get nodes -w > g &", false),
@@ -204,7 +204,7 @@ struct ValuesAndGuardsTests {
         #expect((open.step == nil) == counts)
     }
 
-    @Test("a container's output does not count as the reply to kubectl's request for its pod")
+    @Test("a container's output is not mistaken for the reply to kubectl's request for the pod")
     func lookUpOfPod() throws {
         let open = try OpenLab("goal: find shop\nfrom: did request verb=get resource=pods")
         open.window.type(
@@ -279,7 +279,7 @@ struct ValuesAndGuardsTests {
         #expect(open.step == "s2")
     }
 
-    @Test("check lists each goal with what it expected and what it found")
+    @Test("`check` lists each goal with the expected value and the actual value")
     func checklist() throws {
         let open = try OpenLab(
             """
@@ -349,7 +349,7 @@ struct ValuesAndGuardsTests {
         #expect((open.step == nil) == image.hasSuffix("29"))
     }
 
-    @Test("an ordered goal counts only after the preceding goals, even within one command line")
+    @Test("an ordered goal can be met only after the preceding goals, even within one command line")
     func order() throws {
         let goals = """
             goal: did request verb=create resource=configmaps status=201
@@ -423,7 +423,7 @@ struct ValuesAndGuardsTests {
     }
 
     @Test(
-        "exporting a variable one step too early still counts, even if the earlier step changes the cluster"
+        "a variable that is exported one step early still meets its goal, even if the earlier step changes the cluster"
     )
     func earlyExport() throws {
         let open = try OpenLab(

@@ -57,19 +57,19 @@ struct EarlierSessionTests {
     }
 
     @Test(
-        "a carried-over step without a lab version counts only if it comes from before release 5",
+        "a carried-over step that has no lab version is accepted only from releases before 5",
         arguments: 3...RecordingText.currentRelease)
     func carriedVersions(release: Int) throws {
         let step = CarriedStep(name: "create", points: 3, isShown: false, release: release)
         let origin = try #require(
             Receipt(step, at: SimulatedInstant(secondsSinceEpoch: 0)).carriedFrom)
-        // The lab is used as the library loads it.
+        // Use the lab exactly as the library loads it.
         let lab = try RealLab.lab("03-downward-env")
         #expect(origin.isKnown(to: lab) == (release < 5))
     }
 
     @Test(
-        "only a session that began before release 4 may use a different cluster profile than its lab"
+        "a session's cluster profile may differ from its lab's profile only if the session began before release 4"
     )
     func profiles() {
         let heads = ["3", "5\nbegan-in 3", "4", "5", "5\nbegan-in 4"]
@@ -79,7 +79,7 @@ struct EarlierSessionTests {
         #expect(checked == [false, false, true, true, true])
     }
 
-    @Test("a session that has lost its seal does not count as work from before seals")
+    @Test("a session that has lost its seal is not mistaken for work from a release without seals")
     func lostSeal() {
         let heads = (1...RecordingText.currentRelease).map { "kubarium-session \($0)\nend\n" }
         #expect(heads.filter(Migrator().predatesSeals) == Array(heads.prefix(3)))
@@ -110,7 +110,7 @@ struct EarlierSessionTests {
         #expect(EarlierScreen.migrated("## Lab 4: Downward API\n" + step) == nil)
     }
 
-    @Test("the reply of partition in a terminal text of release 5 gets today's wording")
+    @Test("the output of `partition` in release 5 terminal text is updated to the current wording")
     func rewordedReply() {
         let reworded = EarlierScreen.reworded("the network is parted: etcd1 | etcd2 etcd3\n")
         #expect(reworded == "the network is partitioned: etcd1 | etcd2 etcd3\n")

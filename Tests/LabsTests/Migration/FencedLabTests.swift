@@ -36,7 +36,7 @@ struct FencedLabTests {
 
         """
 
-    /// The steps that `lines` finish in the lab of `commands`.
+    /// Types `lines` in the lab defined by `commands`, and returns the number of finished steps.
     private func doneSteps(after lines: [String]) throws -> Int {
         let learner = try TestLearner()
         let steps = ["make", "look", "inside"].map { "```step \($0)\n```\n" }
@@ -63,7 +63,7 @@ struct FencedLabTests {
     ]
 
     @Test(
-        "in lab format 1, a command counts in any spelling if it produces the expected output",
+        "in lab format 1, any spelling of a command is accepted if it produces the expected output",
         arguments: routes)
     func commandsBecomeGoals(lines: [String], done: Int) throws {
         #expect(try doneSteps(after: lines) == done)
@@ -121,7 +121,7 @@ struct FencedLabTests {
         #expect(goals.map(\.advice) == [nil, "The price is wrong.", "not on the screen yet: 8192"])
     }
 
-    @Test("an old lab's goal that expects history from `why` is still met without --all")
+    @Test("if an old lab's goal expects the history from `why`, the goal is met without --all")
     func historyOfWhy() throws {
         let learner = try TestLearner()
         let step = "```step ask\ngoal: seen default-scheduler reconciles\n```\n"

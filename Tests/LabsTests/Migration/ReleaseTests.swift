@@ -131,8 +131,8 @@ struct ReleaseTests {
         let judge = Judge(lab, workbench)
         let proof = try text("proofs/\(number).proof", in: Self.second)
         let verdict = Migrator.verdict(of: proof, by: judge)
-        // Only lab 0 loses a step, as the changelog says: `kubectl edit` has saved a pod with the
-        // UID that it had in release 2.
+        // Only lab 0 loses a step, as the changelog says. In that step, `kubectl edit` saved a pod with its UID from
+        // release 2.
         #expect(verdict.steps.first { $0.reason != nil }?.name == (number == "00" ? "repair" : nil))
         guard screenPasses else { return }
         let screen = try text("screens/\(number).txt", in: Self.second)

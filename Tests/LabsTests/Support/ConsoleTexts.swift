@@ -17,7 +17,7 @@ func verdict(of text: String, in lab: Lab) -> Verdict {
     Judge(lab, LabWorkbench(library: nil, texts: Texts(.english))).verdict(of: text)
 }
 
-/// Expects that `text` passes with all points, and else shows the report of `verify`.
+/// Expects that `text` passes with all points. On failure, shows the report of `verify`.
 func expectPass(of text: String, in lab: Lab, sourceLocation: SourceLocation = #_sourceLocation) {
     let verdict = verdict(of: text, in: lab)
     #expect(

@@ -9,8 +9,8 @@ import Scenes
 import Session
 import Testing
 
-/// Expects that the page's picture of the scene `name` agrees with the cluster of `session`: in its
-/// pods, nodes, endpoints and Raft leader. Like the page, it draws the map if the scene is empty.
+/// Expects that the page's picture of the scene `name` shows the same pods, nodes, endpoints and Raft leader as the
+/// cluster of `session`. If the scene is empty, the map is used instead, as on the page.
 func expectSceneAgrees(_ name: SceneName?, with session: LearnerSession, after step: String) {
     let reader = ClusterReader(session.cluster)
     let maker = SceneMaker(

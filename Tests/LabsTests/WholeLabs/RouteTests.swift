@@ -12,7 +12,7 @@ import Transcript
 private struct Route: Sendable, CustomTestStringConvertible {
     let lab: String
     let lines: [String]
-    /// Whether the lines also solve the lab's exercise. If not, its solution is typed after them.
+    /// Whether the lines also solve the lab's exercise. If not, the exercise's solution is typed after them.
     var doesExercise = false
     var testDescription: String { lab }
 
@@ -171,8 +171,7 @@ struct RouteTests {
             let text = try String(
                 contentsOfFile: CheckCommandTests.routes(of: lab), encoding: .utf8)
             let routes = try #require(LearnerRoute.parse(text))
-            // Count a script as correct if it expects no advice, but only messages that a step is
-            // done.
+            // A script is considered correct if it expects no messages other than that a step is done.
             let correct = routes.filter { route in
                 route.lines.allSatisfy {
                     !$0.hasPrefix("!! ") && (!$0.hasPrefix("?? ") || $0.hasSuffix(" done"))

@@ -21,10 +21,9 @@ struct SlowLearnerTests {
 
     private final class Screen: Sendable { let text = Mutex("") }
 
-    /// Types `lines`, or else the lab's solution, with pauses of `seconds`, and returns the screen
-    /// and the proof. If `breakIndex` is set, the learner takes a two-hour break before that step,
-    /// and types `check` at the start of every step. Otherwise the scene must match the cluster
-    /// after each step.
+    /// Types `lines`, or else the lab's solution, with pauses of `seconds`. Returns the screen and the proof.
+    /// If `breakIndex` is set, the learner takes a two-hour break before that step, and types `check` at the start of
+    /// every step. If `breakIndex` is nil, the scene must match the cluster after each step.
     private func session(
         of lab: Lab, typing lines: [String]? = nil, pausing seconds: Int = 9,
         breakBefore breakIndex: Int? = nil
@@ -43,7 +42,7 @@ struct SlowLearnerTests {
         let labSession = try LabSession(
             LabWorkbench(library: nil, texts: Self.texts), recording: recording, host: host,
             known: lab)
-        /// Lets time pass as the prompt does, which announces a step as soon as it is done.
+        /// Lets time pass, and announces a step as soon as it is done, as the prompt does.
         func pause(seconds: Int, while isWaiting: () -> Bool = { true }) {
             for _ in 0..<seconds where isWaiting() {
                 labSession.session.pause(for: .nanoseconds(1_013_579_246))
@@ -92,7 +91,7 @@ struct SlowLearnerTests {
         "goals above it", "a look at a", "应为：", "或等效的做法", "类似的值", "上面的目标",
     ]
 
-    /// Expects that neither the `answer` to `check` nor the page's explanation of any open goal shows a rule.
+    /// Expects that no raw rule appears in `answer` (the output of `check`) or in the page's text for any open goal.
     private func expectNoRule(in answer: String, of labSession: LabSession) {
         guard let step = labSession.progress.step else { return }
         let goals = labSession.progress.openGoals(Texts(.chinese), in: labSession.peekingView)
@@ -128,7 +127,7 @@ struct SlowLearnerTests {
         ),
     ]
 
-    /// Chooses the step of each lab that follows the break. `BREAK_SEED=2` chooses other steps.
+    /// For each lab, this seed chooses the step that follows the break. `BREAK_SEED=2` chooses other steps.
     private static let breakSeed =
         UInt64(ProcessInfo.processInfo.environment["BREAK_SEED"] ?? "") ?? 1
 
@@ -147,8 +146,7 @@ struct SlowLearnerTests {
     func solutionAfterBreak(_ name: String) throws {
         let lab = try RealLab.lab(name)
         var random = SeededGenerator(seed: Self.breakSeed, stream: name)
-        // Never take the break before the first step, when the learner has nothing that could
-        // expire.
+        // Never take the break before the first step, because the learner has not yet created anything that can expire.
         let index = try #require(lab.steps.indices.dropFirst().randomElement(using: &random))
         try solve(lab, breakBefore: index)
     }
@@ -172,7 +170,7 @@ struct SlowLearnerTests {
     }
 
     @Test(
-        "an edited line costs the points of one step, and the steps that wait for the cluster keep theirs"
+        "an edited line costs the points of only one step; steps that wait for the cluster keep their points"
     )
     func partialCredit() throws {
         let lab = try RealLab.lab("25-static-pods")
@@ -278,7 +276,7 @@ struct SlowLearnerTests {
         #expect(open.points == 1)
     }
 
-    @Test("in copied terminal text, a command counts if it follows `clock` on the same line")
+    @Test("in copied terminal text, a command after `clock` on the same line can meet a goal")
     func behindClock() throws {
         let open = try OpenLab("goal: did request verb=list resource=nodes")
         let text = "[root@server4-master ~]$ clock advance 1s"

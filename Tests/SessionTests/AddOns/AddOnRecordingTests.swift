@@ -4,10 +4,10 @@ import Testing
 
 @testable import Session
 
-/// Types the recorded commands of real programs, and compares what the add-ons answer.
+/// Types commands that were recorded with the real programs, and compares the add-ons' output with the recordings.
 @Suite("Add-ons compared with the real programs", .contained)
 struct AddOnRecordingTests {
-    /// The Services and the pod from the recording that the recorded queries refer to.
+    /// The Services and the pod that the recorded queries refer to.
     private static let objects = """
         kubectl create service clusterip web --clusterip=10.96.0.50 --tcp=80; \
         kubectl patch service web --type=json -p '[{"op":"add","path":"/spec/ports/0/name","value":"http"}]'; \

@@ -29,7 +29,7 @@ struct BusyPodTests {
     }
 
     @Test(
-        "a busy loop is not executed, but shows in top, obeys its limit and shares the node by requests"
+        "a busy loop is not executed, but appears in `top`, obeys its limit, and shares CPU in proportion to requests"
     )
     func accounted() throws {
         let console = try console(addOns: ["metrics-server"])
@@ -84,7 +84,7 @@ struct BusyPodTests {
                 "c", "i=0; while [ $i != x ]; do i=1; done", resources: #"{"limits":{"cpu":"40m"}}"#
             ))
         console.type("sleep 10")
-        /// The increase in ten seconds: milliseconds used, periods, throttled periods, milliseconds throttled.
+        /// The pod's increase over 10 s in CPU milliseconds, periods, throttled periods and throttled milliseconds.
         func added(_ pod: String) -> [Int] {
             let read = "cut -d' ' -f2 /sys/fs/cgroup/cpu.stat"
             let numbers = console.type(

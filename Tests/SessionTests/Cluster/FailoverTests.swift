@@ -123,7 +123,7 @@ struct FailoverTests {
         }
     }
 
-    /// Between two real runs, event times differed by up to 2.6 s, so closer events may come in any order.
+    /// Event times differed by up to 2.6 s between two real runs, so events less than that apart may swap places.
     @Test(
         "the events of a failover come in the order of the real components",
         arguments: ["partition", "power-off"])

@@ -25,7 +25,7 @@ final class KeptDisksTests {
             try LearnerSession(.init(simulation: simulation, topology: topology, storage: storage)))
     }
 
-    /// Copies `folder` to `copy` in the state that a kill would leave now, and shuts the cluster down.
+    /// Copies `folder` to `copy`, to capture what a kill would leave now. Then shuts the cluster down.
     private func kill(_ console: SessionConsole, in folder: String, leaving copy: String) throws {
         try FileManager.default.copyItem(
             at: root.appending(path: folder), to: root.appending(path: copy))

@@ -61,7 +61,7 @@ struct RestrictedImageTests {
         let name: String
         let row: ImageRow
 
-        /// The newest releases that behave as the image's catalog row says and need no further setting.
+        /// The tag to use for each image: the newest release that matches the catalog row and needs no further setting.
         private static let tags = ["redis": ":7.4", "postgres": ":17", "elasticsearch": ":7.17"]
 
         static func all() throws -> [Server] {
@@ -73,7 +73,7 @@ struct RestrictedImageTests {
 
         var steps: [StartUpStep] { StartUpStep.all(in: row.fields["steps"] ?? [:]) }
 
-        /// The directories in which its steps create something.
+        /// The directories in which the image's start-up steps create something.
         var directories: [String] {
             let process = row.words("cmd").joined(separator: " ").replacing("=", with: " ")
                 .parts(between: " ")
@@ -84,7 +84,7 @@ struct RestrictedImageTests {
                             ?? row.fields["env"]?[name]?.string
                     }
                 }
-            // The unprivileged nginx has its paths in its configuration.
+            // Always add `/tmp`, because the configuration of the unprivileged nginx uses it.
             let all = Set(paths.map(Path.parent) + ["/tmp"])
             return all.filter { path in !all.contains { path.hasPrefix($0 + "/") } }.sorted()
         }

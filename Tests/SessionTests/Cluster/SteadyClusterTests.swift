@@ -15,7 +15,7 @@ struct SteadyClusterTests {
         return SessionConsole(try LearnerSession(.init(simulation: simulation, topology: topology)))
     }
 
-    /// The output of `looks` after `lines`, once with skipping of idle passes and once without.
+    /// Runs `lines`, and returns the output of `looks`. Does so twice, with and without skipping idle passes.
     private func bothWays(
         _ lines: [String], looks: [String], seed: UInt64 = 1,
         on topology: Topology = Topology(nodeCount: 2), becomesSteady: Bool = true
@@ -81,7 +81,7 @@ struct SteadyClusterTests {
 
     private static let restarts = "kubectl get pod p -o jsonpath={..restartCount}"
 
-    /// Set-up commands, a query to run after a jump of an hour, and its output when no pass is skipped.
+    /// Each case has set-up commands, a query to run after a one-hour jump, and the query's output without skipping.
     private static let slowEffects: [(lines: [String], look: String, expected: String)] = [
         (
             [
@@ -142,7 +142,7 @@ struct SteadyClusterTests {
         #expect(fast == slow)
     }
 
-    @Test("a node that is switched off is noticed during a jump, after a long grace period")
+    @Test("a powered-off node is noticed during a jump, even with a long grace period")
     func gracePeriod() throws {
         let lines = [
             "sed -i '/- kube-controller-manager$/a\\    - --node-monitor-grace-period=10m' /etc/kubernetes/manifests/kube-controller-manager.yaml",
@@ -323,7 +323,7 @@ struct SteadyClusterTests {
         expectSameNumbers(try bothWays(lines, looks: [look]))
     }
 
-    @Test("a probe and an autoscaler notice at once what a program does after a long sleep")
+    @Test("when a program acts after a long sleep, a probe and an autoscaler notice at once")
     func afterCalm() throws {
         let script =
             "nginx & sleep 2000; timeout 100 yes > /dev/null; sleep 1200; rm /usr/share/nginx/html/index.html; sleep 9999"
@@ -342,7 +342,7 @@ struct SteadyClusterTests {
     // MARK: - Replays
 
     @Test(
-        "a replay skips the same passes as the session, although its clock advances in other steps",
+        "a replay skips the same passes as the session, although its clock advances in different increments",
         arguments: 1...UInt64(3))
     func replay(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)

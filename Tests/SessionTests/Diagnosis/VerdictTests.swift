@@ -49,7 +49,7 @@ struct PlantedFault: CustomTestStringConvertible, Sendable {
     }
 }
 
-@Suite("The verdict of why", .contained)
+@Suite("The verdict of `why`", .contained)
 struct VerdictTests {
     @Test("the file has at least 40 different faults")
     func count() {
@@ -96,7 +96,7 @@ struct VerdictTests {
         return verdicts[1]
     }
 
-    @Test("plain why ignores failures that a program recovered from, and works in a container")
+    @Test("a bare `why` ignores failures that a program recovered from, and works in a container")
     func lastFailure() throws {
         let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
         console.type(PlantedFault.command("site"))
@@ -113,7 +113,7 @@ struct VerdictTests {
         #expect(console.type("why").contains("cause  service/web has no port 81; it has 80."))
     }
 
-    @Test("the story of why, and the replies of partition and heal, are in the session's language")
+    @Test("the output of `why`, `partition` and `heal` is in the session's language")
     func chinese() throws {
         let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
         console.type("kubectl create deploy web --image=nginx; sleep 20")
@@ -125,7 +125,7 @@ struct VerdictTests {
         #expect(console.type("heal") == ["网络已恢复"])
     }
 
-    @Test("a screen gets the verdict first and the story with --all; a pipe gets the story first")
+    @Test("on a screen, `why` shows the story only with --all; in a pipe, the story comes first")
     func story() throws {
         let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
         console.type("kubectl create deploy web --image=nginx --replicas=4; sleep 20")
@@ -136,7 +136,7 @@ struct VerdictTests {
         #expect(console.type("why deploy/web | cat") == all.dropFirst() + [all[0]])
     }
 
-    @Test("why names an unsupported feature only if it is related to the question")
+    @Test("`why` names an unsupported feature only if it is related to the question")
     func gaps() throws {
         let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
         func hasGap(_ line: String) -> Bool {

@@ -8,13 +8,13 @@ import Testing
 
 @testable import Session
 
-@Suite("why and step", .contained)
+@Suite("`why` and `step`", .contained)
 struct WhyTests {
     private func console(seed: UInt64 = 1, pace: Pace = .instant) throws -> SessionConsole {
         SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: seed), pace: pace)))
     }
 
-    @Test("why traces a pod from the typed command through each component")
+    @Test("`why` traces a pod from the typed command through each component")
     func chain() throws {
         let console = try console()
         console.type(
@@ -31,7 +31,7 @@ struct WhyTests {
         #expect(lines.allSatisfy { $0.count <= 80 })
     }
 
-    @Test("why names a disabled controller as the cause, and does not advise waiting")
+    @Test("`why` names a disabled controller as the cause, and does not advise waiting")
     func switchedOff() throws {
         let console = try console()
         console.type(
@@ -43,7 +43,7 @@ struct WhyTests {
             verdict.contains { $0.hasPrefix("cause  The replicaset controller is switched off") })
     }
 
-    @Test("why names an unparsable static pod manifest as the cause")
+    @Test("`why` names an unparsable static pod manifest as the cause")
     func invalidManifest() throws {
         let console = try console()
         console.type("mv /etc/kubernetes/manifests/kube-controller-manager.yaml ~; sleep 120")
@@ -54,7 +54,7 @@ struct WhyTests {
         #expect(verdict.contains(/manager\.yaml\s+is\s+not\s+valid\s+YAML/), "\(verdict)")
     }
 
-    @Test("why gives a pending pod's FailedScheduling reasons, with their numbers")
+    @Test("`why` gives a pending pod's FailedScheduling reasons, with their numbers")
     func pending() throws {
         let console = try console()
         console.type("kubectl cordon server5-node1")
@@ -74,7 +74,7 @@ struct WhyTests {
     }
 
     @Test(
-        "in a hundred random histories, each step that why names really happened, in that order",
+        "in a hundred random histories, the steps that `why` names really happened in that order",
         arguments: 1...UInt64(4))
     func randomHistories(seed: UInt64) throws {
         let console = try console(seed: seed)

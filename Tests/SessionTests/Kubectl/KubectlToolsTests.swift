@@ -175,7 +175,7 @@ struct CopyTests {
     func contents() throws {
         let prompt = try Self.prompt()
         prompt.type("rm d/l")
-        // The source, the suffix after the existing target folder, and the resulting path of `x` in it.
+        // Each case has the source, a suffix for the existing target folder, and the resulting path of `x`.
         let copies = [
             ("d/.", "", "x"), ("d/./", "/", "x"), ("d/.", "/.", "x"), ("d/.", "/new", "new/x"),
             ("d/", "", "d/x"), ("d", "/.", "d/x"), ("./d", "/", "d/x"), ("d/", "/new/", "new/x"),

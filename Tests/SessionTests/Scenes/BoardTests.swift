@@ -68,7 +68,7 @@ struct BoardTests {
     }
 
     @Test(
-        "the board shows a force-deleted pod only if a new pod has its name, or its node is not ready"
+        "the board shows a force-deleted pod only if its node is not ready or a new pod has the same name"
     )
     func forgottenPod() throws {
         let console = try console()

@@ -57,8 +57,8 @@ struct BothDrawingsTests {
             try LearnerSession(.init(simulation: Simulation(seed: 4), topology: topology)))
         for line in example.lines { console.type(PlantedFault.command(line)) }
         for scene in example.scenes {
-            // Components have labels instead of names. Only the page names the control plane's
-            // node, and has room for the cards of `overview` in `cluster`.
+            // Ignore components, which have labels instead of names, and what only the page shows: the name of the
+            // control plane's node, and the `overview` cards in the `cluster` scene.
             let shapes = try Picture(scene, console).shapes.filter {
                 scene != "cluster" || $0.text("form") != "wish"
             }
@@ -80,7 +80,7 @@ struct BothDrawingsTests {
         }
     }
 
-    /// `web` for `pod/web -n shop`.
+    /// Returns the bare name of an object, for example `web` for `pod/web -n shop`.
     private static func name(of thing: String) -> String {
         String(thing.drop { $0 != "/" }.dropFirst().prefix { $0 != " " })
     }

@@ -143,7 +143,7 @@ struct FollowingMapTests {
     }
 
     @Test(
-        "the raft scene shows a log's last four values, hides routine entries, and marks earlier ones"
+        "the raft scene shows a log's last four values, hides routine entries, and shows an ellipsis for older values"
     )
     func logs() throws {
         let console = try console(etcdMembers: 3)

@@ -248,7 +248,7 @@ struct MapTests {
         #expect(picture.shapes.contains { $0.text("label").hasPrefix("2 pods of web-") })
     }
 
-    @Test("the versions scene shows two writers' files, and a write's result until a file edit")
+    @Test("the versions scene shows both writers' files; an edit clears the last write's status")
     func copies() throws {
         let console = try console()
         let scene = "versions cm/c Ann=a.yaml Ben=b.yaml"
@@ -271,7 +271,7 @@ struct MapTests {
         #expect(try Picture(scene, console)["copy 1 k"]?.text("label") == "k: 11")
     }
 
-    @Test("the overview animates a deletion to its pod; a Service without endpoints has no colour")
+    @Test("in the overview, a deletion moves to its pod; a Service with no endpoints has no colour")
     func deletion() throws {
         let console = try console()
         console.type("kubectl run p --image=nginx --port=80 --expose; sleep 20")
@@ -383,7 +383,7 @@ struct MapTests {
         #expect(picture["c 0"]?.text("state") == "bad" && picture["c 0"]?.text("note") == "")
     }
 
-    @Test("the access scene shows if a call used the token and ca.crt, and what an ambassador adds")
+    @Test("the access scene shows an ambassador's additions, and whether a call used token and CA")
     func access() throws {
         let console = try console()
         let proxy = "{name: a, image: bitnami/kubectl, command: [kubectl, proxy]}"

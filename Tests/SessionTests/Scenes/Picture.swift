@@ -49,7 +49,7 @@ struct Picture {
 
     subscript(id: String) -> Value? { shapes.first { $0.text("id") == id } }
 
-    /// `pod/web good`, for each pod of `frame`.
+    /// Returns a text such as `pod/web good` for each pod in `frame`.
     static func pods(in frame: [Value]) -> [String] {
         frame.filter { $0.text("form") == "pod" }.map { "\($0.text("id")) \($0.text("state"))" }
             .sorted()

@@ -18,7 +18,7 @@ struct SceneTests {
             try LearnerSession(.init(simulation: Simulation(seed: seed), topology: topology)))
     }
 
-    /// Each scene that has something to show fits 80 columns in both languages, and loses no text.
+    /// Checks that each non-empty scene fits 80 columns in both languages, and loses no text.
     static func drawEverything(_ console: SessionConsole) {
         let maker = SceneMaker(
             ClusterReader(console.session.cluster), board: console.session.control.board)
@@ -274,7 +274,7 @@ struct SceneTests {
         Self.drawEverything(console)
     }
 
-    @Test("pod and access show variables, mounts and the last call, also after a later write")
+    @Test("`draw pod` and `draw access` show variables, mounts and the last call, despite a write")
     func feedsAndCall() throws {
         let console = try console()
         console.type(
@@ -298,7 +298,7 @@ struct SceneTests {
         }
     }
 
-    @Test("pod shows an idle pod's way to the API server, or says that it has no token")
+    @Test("`draw pod` says that an idle pod has sent no API request yet, or that it has no token")
     func idlePod() throws {
         let console = try console()
         let spec = #"{"spec":{"automountServiceAccountToken":false}}"#
@@ -319,7 +319,7 @@ struct SceneTests {
         #expect(arrow["isUp"] == false && arrow["cargo"] == "token")
     }
 
-    @Test("nodes and owners show the pods of the control plane")
+    @Test("`draw nodes` and `draw owners` show the pods of the control plane")
     func controlPlanePods() throws {
         let console = try console()
         let name = "kube-scheduler-server4-master"
@@ -332,7 +332,7 @@ struct SceneTests {
         #expect(!sentences("cluster", console).joined().contains(name + " "))
     }
 
-    @Test("owners leaves out the claims, volumes and Ingresses that its object does not use")
+    @Test("`draw owners` omits claims, volumes and Ingresses that the chosen object does not use")
     func ownersFocus() throws {
         let console = try console()
         for line in [
@@ -349,7 +349,7 @@ struct SceneTests {
         }
     }
 
-    @Test("owners counts the Jobs of a CronJob that it does not list")
+    @Test("`draw owners` shows how many of a CronJob's Jobs are not listed")
     func manyJobs() throws {
         let console = try console()
         console.type("kubectl create cronjob c --image=busybox --schedule='* * * * *' -- true")
@@ -361,7 +361,7 @@ struct SceneTests {
         )
     }
 
-    @Test("owners compares the available pods with the rollout's limits, also after the rollout")
+    @Test("`draw owners` compares available pods with the rollout's limits, even after the rollout")
     func rolloutLimits() throws {
         let console = try console()
         console.type("kubectl create deploy web --image=nginx --replicas=2; sleep 20")
@@ -374,7 +374,7 @@ struct SceneTests {
         }
     }
 
-    @Test("packet counts a command's connections also if no Service address is dialled")
+    @Test("`draw packet` counts a command's connections even if they go directly to a pod")
     func spread() throws {
         let console = try console()
         console.type("kubectl run web --image=nginx; kubectl run client --image=nginx")
@@ -389,7 +389,7 @@ struct SceneTests {
         }
     }
 
-    @Test("loop says if the running controller manager does not have the controller")
+    @Test("`draw loop` reports a controller that is disabled in the running controller manager")
     func absentController() throws {
         let console = try console()
         console.type("kubectl create deploy web --image=nginx; sleep 20")
@@ -400,7 +400,7 @@ struct SceneTests {
             sentences("loop deploy/web", console).contains("not in a running controller manager."))
     }
 
-    @Test("versions shows a conflict, also if both writes come from one terminal")
+    @Test("`draw versions` shows a conflict even if both writes come from one terminal")
     func versions() throws {
         let console = try console()
         let version = {

@@ -151,7 +151,7 @@ struct HuntTests {
     }
 
     @Test(
-        "in a random order, the model without a cluster offers the same choices as a whole cluster",
+        "for a random sequence of moves, the model without a cluster offers the same choices as a whole cluster",
         arguments: 1...6)
     func agreement(seed: UInt64) throws {
         let puzzle = try Puzzle(parsing: Self.puzzle + Self.faults).applying([0, 0])

@@ -18,7 +18,7 @@ struct OrderGraphTests {
             isBroken: isBroken(counts[0], counts[1]))
     }
 
-    /// Searches to the end. Returns the graph, and the choices that each order has played after its prefix.
+    /// Runs the search to its end. Returns the graph, and for each order the choices that followed its prefix.
     private func search(lengthLimit: Int = .max, isBroken: (Int, Int) -> Bool) -> (
         graph: OrderGraph, played: [[Puzzle.Choice]]
     ) {

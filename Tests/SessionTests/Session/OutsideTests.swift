@@ -166,7 +166,7 @@ struct OutsideTests {
         #expect(OutsideRequest(request).request.parameter("a") == "b c")
     }
 
-    @Test("disturb gives one real conflict, and ends watches with 410")
+    @Test("`disturb` causes one real conflict, and ends watches with 410")
     func disturb() throws {
         let console = SessionConsole(try session())
         console.type(
@@ -185,7 +185,7 @@ struct OutsideTests {
             ])
     }
 
-    @Test("disturb delays each event of a client's open watch, and keeps their order")
+    @Test("`disturb` delays each event of a client's open watch, and keeps their order")
     func delayedEvents() throws {
         let live = try session()
         let bridge = TestBridge()
@@ -221,7 +221,7 @@ struct OutsideTests {
         #expect(heard().last == "d")
     }
 
-    @Test("disturb loses the answer to one write, and the API server stores that write")
+    @Test("`disturb` drops the response to one write, although the API server stores the write")
     func lostAnswer() throws {
         let live = try session()
         let bridge = TestBridge()

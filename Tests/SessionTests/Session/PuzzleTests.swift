@@ -232,7 +232,7 @@ struct PuzzleTests {
                 "✗ Never more pods than wanted: web wants 1 pod, and has 2."))
     }
 
-    @Test("a program that fails in a hunt gets the moves, its error output and a replay")
+    @Test("if a program fails in a hunt, the report has the moves, the error output and a replay")
     func failingProgram() throws {
         let script = #"jq 'if .object.spec.replicas == 1 then error("oops") else {writes: []} end'"#
         let console = try console(files: ["rs.sh": script])

@@ -16,7 +16,7 @@ struct RaceTests {
         spec: {containers: [{name: web, image: nginx}]}}}}' | kubectl create -f -
         """
 
-    /// The end of a sync's description if the controller has not received the events of its new pods.
+    /// How the description of a sync ends if the controller has not received the events of its new pods.
     private static let skip =
         "but waits, because its cache of pods is older than its last write. "
         + "It writes nothing. Its queue is empty."
@@ -59,7 +59,7 @@ struct RaceTests {
         said("step replicaset hear replicasets")
     }
 
-    @Test("without safeguards a stale cache makes a second pod, which the built-in then deletes")
+    @Test("without safeguards, a stale cache causes an extra pod, which is later deleted")
     func staleCache() throws {
         said("race replicaset --without expectations,own-writes")
         let start = session.simulation.now
@@ -166,7 +166,7 @@ struct RaceTests {
         said("step replicaset")
         #expect(said("step replicaset lose").contains("pod/web-*, but the answer is lost."))
         #expect(podCount == 1)
-        // The controller reports the failure in the status, and retries once it has heard of that write.
+        // The controller reports the failure in the status, and retries after it receives that write's event.
         #expect(
             said("step replicaset; step replicaset hear rs; step replicaset").hasSuffix(
                 "Next it will: create a pod."))
@@ -247,7 +247,7 @@ struct RaceTests {
         said(#"kubectl run a --image=nginx --overrides='{"spec":{"nodeName":"server5-node1"}}'"#)
         said("clock advance 30s")
         #expect(said(containers).isEmpty)
-        // The sync, and then the writes of the first status, of Calico's annotation and of the address.
+        // The four moves are the sync and three writes: the first status, Calico's annotation and the address.
         said("step \(name) hear pods; for move in 1 2 3 4; do step \(name); done")
         let running = console.type(containers)
         #expect(running.count == 1)

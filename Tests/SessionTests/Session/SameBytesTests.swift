@@ -2,7 +2,7 @@ import TestSupport
 import Foundation
 import Testing
 
-/// One seed, one script: the same bytes in every process, however busy the machine is.
+/// A given seed and script must print the same bytes in every process, however busy the machine is.
 @Suite("Same seed, same bytes", .contained)
 struct SameBytesTests {
     static let script = """

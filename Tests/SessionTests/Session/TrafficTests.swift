@@ -59,7 +59,7 @@ struct TrafficTests {
         #expect(try examined(beside: 20) - examined(beside: 1) < 100)
     }
 
-    @Test("a Service without a ready pod loses requests, and one with a second pod does not")
+    @Test("requests fail if a Service has no ready pod, but not if one of two pods is deleted")
     func noReadyPod() throws {
         let console = try site(replicas: 1, container: Self.preStop, Self.slowStart, Self.probe)
         let deleteOne = "kubectl delete $(kubectl get pods -o name | head -1); sleep 15"
@@ -128,7 +128,7 @@ struct TrafficTests {
     }
 
     @Test(
-        "a long period without changes is counted without sending requests, and folded to 80 columns"
+        "traffic in a long period without changes is counted but not sent, and its chart fits 80 columns"
     )
     func quietStretch() throws {
         let console = try site()

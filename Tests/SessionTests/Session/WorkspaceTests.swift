@@ -54,7 +54,7 @@ struct WorkspaceTests {
     }
 
     @Test(
-        "a sync does not read unchanged files, but sees a change that keeps the size and the time")
+        "a sync skips unchanged files, but detects an edit that leaves size and time unchanged")
     func unchangedFiles() throws {
         func bytesRead() throws -> Int {
             let io = try FileHandle(forReadingAtPath: "/proc/thread-self/io")?.readToEnd() ?? Data()

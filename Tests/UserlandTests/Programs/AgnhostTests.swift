@@ -34,7 +34,7 @@ struct AgnhostTests {
             #expect(client.hasPrefix("127.0.0.1:"))
             let code = ["curl", "-s", "-o", "/dev/null", "-w", "%{http_code}"]
             #expect(try await run(box, code + ["localhost:81/echo?code=503"]) == "503")
-            // An invalid status is not sent; an invalid port is not listened on.
+            // The server does not send an invalid status, and does not listen on an invalid port.
             #expect(try await run(box, ["curl", "-s", "localhost:81/echo?code=-1"]) == "[52]")
             let refused = try await run(box, ["agnhost", "netexec", "--http-port=99999999"])
             #expect(refused.hasSuffix("listen tcp: address 99999999: invalid port\n[1]"))
@@ -165,7 +165,7 @@ struct AgnhostTests {
             #expect(
                 try await run(box, ["sh", "-c", "echo hostName | nc -u -w 1 127.0.0.1 82"]) == "box"
             )
-            // Input that is not HTTP gets a response too; tests use that to check a connection.
+            // The server also responds to input that is not HTTP. Tests use that response to check a connection.
             #expect(
                 try await run(box, ["sh", "-c", "echo hostName | nc -w 1 127.0.0.1 81"])
                     .hasSuffix("400 Bad Request"))

@@ -150,7 +150,7 @@ struct ArchiveTests {
         let idle = "  0     0    0     0    0     0      0      0 --:--:-- --:--:-- --:--:--     0"
         #expect(lines.count == 6)
         #expect(lines[2] == "\r\(idle)\r\(idle)")
-        // Two connections of two round trips each to a host 40 ms away: a third of a second.
+        // Two connections, each with two round trips to a host 40 ms away, take a third of a second.
         #expect(
             lines[3] == "\r\(idle)\r"
                 + "100     4  100     4    0     0     12      0 "

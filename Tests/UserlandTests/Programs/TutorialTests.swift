@@ -83,7 +83,7 @@ struct TutorialTests {
         #expect(try ShellMachine().transcript(script) == answer)
     }
 
-    @Test("the third version of kubia fails from its fifth request on")
+    @Test("the third version of kubia fails on its fifth request and all later ones")
     func faulty() throws {
         let script = """
             kubia-v3 > log & sleep 1
@@ -104,7 +104,7 @@ struct TutorialTests {
 
     @Test("2000 digits of pi are correct too")
     func longPi() {
-        // Source: the "Feynman point", six nines from the 762nd decimal on.
+        // Source: the "Feynman point", six nines that start at the 762nd decimal place.
         let digits = Pi.digits(2000)
         #expect(digits.count == 2001)
         #expect(digits.dropFirst(2 + 761).prefix(6) == "999999")

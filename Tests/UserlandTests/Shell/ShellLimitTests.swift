@@ -15,7 +15,7 @@ struct ShellLimitTests {
         #expect(printed.contains("out of memory: Kubarium lets a program hold"))
     }
 
-    @Test("the reader of a killed endless writer gets a result only if the data is below the limit")
+    @Test("if an endless writer is killed, its reader succeeds only if the data fits the limit")
     func killedWriter() throws {
         let machine = try ShellMachine()
         #expect(try machine.transcript("timeout 1 yes | wc -l").wholeMatch(of: /\d{7}\n/) != nil)

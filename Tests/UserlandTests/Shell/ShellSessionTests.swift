@@ -145,7 +145,7 @@ struct ShellSessionTests {
         #expect(printed.contains("5\nb\n0\n"))
     }
 
-    @Test("the commands with which courses set up completion print nothing")
+    @Test("the shell completion set-up commands that courses use print nothing")
     func completion() throws {
         let lines = [
             "alias k=echo", "complete -o default -F __start_kubectl k", "shopt -s expand_aliases",

@@ -13,8 +13,8 @@ extension AddOn {
     /// A controller for the GatewayClass `nginx`, behind a Service of type LoadBalancer.
     package static let gatewayFabric = gatewayFabric("default", Embedded.nginxGatewayFabric)
 
-    /// Variants of `gatewayFabric`: one with a NodePort Service, and both Service types for version
-    /// 2, which creates a Service for each Gateway.
+    /// Variants of `gatewayFabric`: one with a NodePort Service, and version 2 with either Service type. Version 2
+    /// creates a Service for each Gateway.
     package static let gatewayFabricVariants = [
         gatewayFabric("nodeport", onNodePorts(Embedded.nginxGatewayFabric)),
         gatewayFabric("default", at: "v" + FabricManifests.version, Embedded.nginxGatewayFabric2),

@@ -8,8 +8,8 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// The configuration that the NGINX Gateway Fabric 2.x controller sends to the proxies of one
-/// Gateway: the objects that determine the Gateway's plan, and the pods of its backends.
+/// The configuration that the NGINX Gateway Fabric 2.x controller sends to a Gateway's proxies. It contains the
+/// backends' pods and the objects from which the Gateway's plan is computed.
 struct FabricConfiguration: Sendable {
     /// The configuration as JSON.
     let text: String
@@ -76,7 +76,7 @@ struct FabricConfiguration: Sendable {
 /// serves its last configuration while the controller is unavailable.
 enum FabricAgent {
     static let healthPort = 8081
-    /// The time between two checks that the controller is still there.
+    /// How often the proxy checks that the controller is still running.
     private static let checkPeriod = Duration.seconds(240)
 
     static func run(_ container: AddOnContainer) async throws {

@@ -9,8 +9,8 @@ import Userland
 
 /// The program of NGINX Gateway Fabric's Deployment.
 ///
-/// In 1.x the program is also the proxy for all Gateways. In 2.x, whose first argument is
-/// `controller`, it runs a proxy for each.
+/// In version 1.x, the program is also the proxy for all Gateways. In 2.x, where the first argument is `controller`,
+/// the program runs a separate proxy for each Gateway.
 /// Differs: NGINX Gateway Fabric has no `nginx.conf`.
 enum FabricController {
     static func run(_ container: AddOnContainer) async throws {
@@ -56,7 +56,7 @@ enum FabricController {
             await proxy.listen()
         }
 
-        /// The addresses are those of the load balancer in front of `service`, or else the pod's.
+        /// Returns the addresses of the load balancer for `service`, or the pod's address if there are none.
         func entrance(of _: Gateway) -> (addresses: [String], isReady: Bool) {
             let outside = directory.services.get(service)?.balancerAddresses ?? []
             return (

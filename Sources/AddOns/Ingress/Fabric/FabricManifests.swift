@@ -1,7 +1,7 @@
 import API
 
-/// The Deployment and the Service that NGINX Gateway Fabric 2.x makes for one Gateway. It has no
-/// side effects.
+/// Builds the Deployment and the Service that NGINX Gateway Fabric 2.x creates for one Gateway. This type has no side
+/// effects.
 struct FabricManifests {
     private let gateway: Gateway
     private let ports: [Int]
@@ -27,7 +27,7 @@ struct FabricManifests {
         self.controller = controller
     }
 
-    /// The objects' name, which is the Gateway's name and its class name, joined by a dash.
+    /// The name of the Deployment and the Service: the Gateway's name and its class name, joined by a dash.
     static func name(of gateway: Gateway) -> NamespacedName {
         NamespacedName(
             namespace: gateway.metadata.namespace,
@@ -98,7 +98,7 @@ struct FabricManifests {
         ])
     }
 
-    /// The labels and annotations of all objects.
+    /// The labels and annotations that every generated object gets.
     private var marks: Value {
         let wishes = gateway.value["spec"]["infrastructure"]
         var marks: Value = ["labels": (wishes["labels"] ?? [:]).overlaid(with: selector)]

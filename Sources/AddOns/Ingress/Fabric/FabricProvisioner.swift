@@ -6,7 +6,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// The data plane of NGINX Gateway Fabric 2.x: a Deployment and a Service for each Gateway, in its namespace.
+/// The data plane of NGINX Gateway Fabric 2.x. It creates a Deployment and a Service in each Gateway's namespace.
 ///
 /// Differs: NGINX Gateway Fabric's proxies ask for their configuration by plain HTTP, without credentials. A change that
 /// somebody makes to their Deployment or Service stays until the Gateway or its NginxProxy changes.
@@ -76,8 +76,8 @@ struct FabricProvisioner: GatewayDataPlane {
         )
     }
 
-    /// Answers `/NAMESPACE/NAME?DIGEST` with that Gateway's configuration, as soon as its digest
-    /// differs from DIGEST.
+    /// Answers `/NAMESPACE/NAME?DIGEST` with the named Gateway's configuration. The response waits until the
+    /// configuration's digest differs from DIGEST.
     func answerAgents() async throws {
         try await container.serve(on: 8443) { request, _ in
             let (name, known) = String(request.target.dropFirst()).splitOnce("?") ?? ("", "")

@@ -7,12 +7,12 @@ import Simulation
 /// The proxies that carry the requests of a controller's Gateways.
 protocol GatewayDataPlane: Sendable {
     var limits: GatewayPlan.Limits { get }
-    /// The informers that the data plane watches in addition to the controller's.
+    /// The informers that the data plane needs in addition to the controller's informers.
     var sources: [any ChangeSource] { get }
 
     /// Configures the proxies to serve `plan`, which was computed for `gateways`.
     func serve(_ plan: GatewayPlan, of gateways: [Gateway]) async throws
-    /// Where clients reach a Gateway, and whether a proxy answers there.
+    /// The addresses at which clients reach a Gateway, and whether a proxy answers at those addresses.
     func entrance(of gateway: Gateway) -> (addresses: [String], isReady: Bool)
 }
 
@@ -41,12 +41,12 @@ struct GatewayObjects: Sendable {
     }
 }
 
-/// Watches the Gateways of one controller name and their HTTPRoutes, hands them to a data plane, and writes their status.
+/// Watches one controller's Gateways and their HTTPRoutes, passes them to a data plane, and writes their status.
 ///
 /// Differs: of the Gateway API, only HTTPRoutes on HTTP and HTTPS listeners act. Other routes get no status and carry
 /// no request. A BackendTLSPolicy is refused by name. A listener shows its first certificate.
 struct GatewayController: Sendable {
-    /// The controller's name, as in a GatewayClass's `controllerName`.
+    /// The controller's name, as it appears in the `controllerName` of a GatewayClass.
     let name: String
     let container: AddOnContainer
     let objects: GatewayObjects

@@ -2,7 +2,7 @@ import API
 
 private let group = "gateway.networking.k8s.io"
 
-/// Names the controller of a Gateway.
+/// The API object that names the controller of a Gateway.
 struct GatewayClass: APIObject {
     static let resource = GroupVersionResource(
         group: group, version: "v1", resource: "gatewayclasses")
@@ -56,7 +56,7 @@ struct ReferenceGrant: APIObject {
 }
 
 extension ReferenceGrant {
-    /// Whether `source` may refer to the object `name` of a `kind` of the core group, in the grant's namespace.
+    /// Whether the grant lets `source` refer to the object `name` in the grant's namespace. `kind` is a core kind.
     func permits<Source: APIObject>(_ source: Source, toReferTo kind: String, _ name: String)
         -> Bool
     {
@@ -72,11 +72,11 @@ extension ReferenceGrant {
     }
 }
 
-/// Why a condition of a listener or a route is false.
+/// The reason why a status condition of a listener or a route is false.
 struct Objection: Error, Sendable {
     let reason: String
     let message: String
-    /// The feature that Kubarium does not simulate, if that is the cause.
+    /// The unsimulated feature that caused this objection, if any.
     private(set) var gap: String?
 
     init(_ reason: String, _ message: String) {
@@ -90,8 +90,8 @@ struct Objection: Error, Sendable {
     }
 }
 
-/// A host name of a listener or a route. `*.example.com` matches any number of labels, and an empty
-/// name matches all hosts.
+/// A host name of a listener or a route. In `*.example.com`, the `*` matches any number of DNS labels. An empty name
+/// matches all hosts.
 struct HostPattern: Hashable, Sendable {
     let text: String
 

@@ -2,8 +2,8 @@ import Encoding
 import API
 import PodNetwork
 
-/// The listeners of one controller's Gateways, with the routes that are attached to them. It is pure:
-/// objects in, routes and objections out.
+/// The listeners of one controller's Gateways, with their attached routes. The plan computes routes and objections from
+/// the objects, and has no side effects.
 struct GatewayPlan: Sendable {
     /// The other objects that listeners and routes can refer to.
     struct Surroundings {
@@ -48,7 +48,7 @@ struct GatewayPlan: Sendable {
         var unresolved: Objection?
         var secret: NamespacedName?
         var isConflicted = false
-        /// Order: oldest first.
+        /// The attached routes, oldest first.
         var routes: [(name: NamespacedName, hosts: [HostPattern], rules: [RouteRule])] = []
 
         var port: Int { spec["port"].int ?? 0 }
@@ -56,7 +56,7 @@ struct GatewayPlan: Sendable {
         var hasTLS: Bool { spec["protocol"] == "HTTPS" }
         var isProgrammed: Bool { refusal == nil && (!hasTLS || secret != nil) }
 
-        /// The route kinds that the listener allows and that its protocol supports.
+        /// The route kinds that are both allowed by the listener and supported by its protocol.
         var supportedKinds: [String] {
             guard ["HTTP", "HTTPS"].contains(spec.text("protocol")) else { return [] }
             let kinds = spec["allowedRoutes"].list("kinds")
@@ -78,25 +78,25 @@ struct GatewayPlan: Sendable {
 
     /// What the proxies of a controller can do.
     struct Limits {
-        /// Whether one proxy serves all Gateways, whose ports can then conflict.
+        /// Whether one proxy serves all Gateways. If so, the ports of different Gateways can conflict.
         var sharesProxy = true
         /// The fixed ports at which the proxy listens; nil if it can open any port that a Gateway requests.
         var ports: Set<Int>?
-        /// Whether a `parametersRef` in the given namespace names an object that the controller reads.
+        /// Whether a `parametersRef` in the given namespace refers to an object that the controller reads.
         var hasParameters: @Sendable (Value, _ namespace: String) -> Bool = { _, _ in false }
     }
 
     private(set) var listeners: [Listener] = []
-    /// Why a Gateway as a whole is not accepted. It then has no listeners.
+    /// The reason for each Gateway's rejection. A rejected Gateway has no listeners.
     private(set) var refusals: [NamespacedName: Objection] = [:]
-    /// For each route, an entry for each of its parents that is a Gateway of this plan.
+    /// Each route's attachments to the Gateways of this plan, one for each parent.
     private(set) var attachments: [NamespacedName: [Attachment]] = [:]
     /// The features that the objects use, but that Kubarium does not simulate.
     private(set) var gaps: [String] = []
 
     init() {}
 
-    /// Order: both lists must be sorted oldest first.
+    /// `gateways` and `routes` must be sorted oldest first.
     init(_ gateways: [Gateway], _ routes: [HTTPRoute], _ around: Surroundings, _ limits: Limits) {
         for gateway in gateways { add(gateway, around, limits) }
         for route in routes { attachments[route.namespacedName] = add(route, around) }
@@ -210,7 +210,7 @@ struct GatewayPlan: Sendable {
         }
     }
 
-    /// The listeners that serve `host` at `port`: those with the most specific host name.
+    /// The listeners at `port` whose host name is the most specific match for `host`.
     func listeners(at port: Int, for host: String) -> [Listener] {
         let covering = listeners.filter {
             $0.isProgrammed && $0.port == port && $0.host.covers(host)

@@ -66,7 +66,7 @@ final class GatewayProxy: Sendable {
         plan.value.listeners(at: port, for: host).first?.secret
     }
 
-    /// Nil if no rule matches the request.
+    /// Answers a request; returns nil if no rule matches the request.
     func answer(_ request: HTTPRequest, _ connection: Connection) async -> ReverseProxy.Answer? {
         guard let (rule, path) = plan.value.rule(for: request, at: connection.local.port) else {
             return nil

@@ -10,7 +10,7 @@ struct GatewayStatus {
 
     var ofClass: Value { ["conditions": [condition("Accepted", nil, among: old)]] }
 
-    /// The status of a Gateway that is not accepted as a whole.
+    /// The status of a Gateway that is rejected entirely.
     func ofGateway(refusal: Objection) -> Value {
         [
             "addresses": [], "listeners": [],
@@ -21,7 +21,7 @@ struct GatewayStatus {
         ]
     }
 
-    /// `isReady` says whether its proxy runs.
+    /// The status of an accepted Gateway. `isReady` says whether the Gateway's proxy is running.
     func ofGateway(_ listeners: [GatewayPlan.Listener], addresses: [String], isReady: Bool) -> Value
     {
         let pending = isReady ? nil : Objection("Pending", "no pod of its proxy is ready yet")
@@ -91,8 +91,8 @@ struct GatewayStatus {
         ]
     }
 
-    /// Builds a condition, which by default is true if there is no objection. If its status is the
-    /// same as in `before`, it keeps its `lastTransitionTime`.
+    /// Builds a condition. If `holds` is nil, the condition is true when there is no objection. The condition keeps the
+    /// `lastTransitionTime` from `before` as long as its status is unchanged.
     private func condition(
         _ type: String, is holds: Bool? = nil, _ objection: Objection?, among before: Value?
     ) -> Value {

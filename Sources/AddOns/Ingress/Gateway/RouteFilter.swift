@@ -10,7 +10,7 @@ enum RouteFilter: Sendable {
     case redirect(Value?)
     case rewrite(Value?)
     case sharing(Value?)
-    /// Nil if the reference is invalid.
+    /// Mirrors requests. The value is nil if the backend reference is invalid.
     case copy(Mirror?)
 
     /// The Service that gets a copy of `numerator` out of every `denominator` requests.
@@ -18,7 +18,7 @@ enum RouteFilter: Sendable {
 
     var mirror: Mirror? { if case .copy(let mirror) = self { mirror } else { nil } }
 
-    /// `resolve` gives the backend of a reference, if it is valid.
+    /// `resolve` returns the backend that a reference names, or nil if the reference is invalid.
     init(_ filter: Value, resolve: (Value) -> Backend?) throws(Objection) {
         switch filter.text("type") {
         case "RequestHeaderModifier": self = .requestHeaders(filter["requestHeaderModifier"])
@@ -88,7 +88,7 @@ enum RouteFilter: Sendable {
             })
         else { return [] }
         let hasCredentials = rules["allowCredentials"] == true
-        // Browsers reject `*` for requests with credentials, so the response repeats the requested values.
+        // Browsers reject `*` in the response to a request with credentials, so echo the requested values.
         func list(_ field: String, asked header: String) -> String {
             let given = rules.texts(field).joined(separator: ", ")
             return given == "*" && hasCredentials
@@ -106,7 +106,7 @@ enum RouteFilter: Sendable {
         ]
     }
 
-    /// The path and query after a `path` modifier.
+    /// The request's path and query after the `path` modifier `change` has been applied.
     private static func target(of request: HTTPRequest, _ match: PathMatch, as change: Value?)
         -> String
     {

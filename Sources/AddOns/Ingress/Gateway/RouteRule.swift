@@ -60,7 +60,7 @@ struct RouteRule: Sendable {
 
     /// One entry of `backendRefs`.
     struct Target: Sendable {
-        /// Nil if the reference is invalid; its share of the requests gets 500.
+        /// Nil if the reference is invalid. Requests for this target then get status 500.
         let backend: Backend?
         let weight: Int
         let filters: [RouteFilter]
@@ -71,7 +71,7 @@ struct RouteRule: Sendable {
     let targets: [Target]
     let timeout: Duration?
 
-    /// `resolve` gives the backend of a reference, if it is valid.
+    /// `resolve` returns the backend that a reference names, or nil if the reference is invalid.
     init(_ rule: Value, resolve: (Value) -> Backend?) throws(Objection) {
         let listed = rule.list("matches")
         matches = try (listed.isEmpty ? [[:]] : listed).map(Match.init)

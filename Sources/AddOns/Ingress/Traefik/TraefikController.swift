@@ -8,7 +8,7 @@ import PodNetwork
 import Simulation
 
 extension AddOn {
-    /// The program of Traefik's chart.
+    /// The add-on that provides the program that Traefik's chart runs.
     package static let traefik = AddOn(
         "traefik", url: "",
         programs: ["traefik-controller": { try await TraefikController($0).run() }],

@@ -11,13 +11,13 @@ struct TraefikFlags: Sendable {
         let redirect: (to: String, scheme: String, isPermanent: Bool)?
     }
 
-    /// Order: as on the command line.
+    /// The entry points, in command-line order.
     let entryPoints: [EntryPoint]
     let (servesIngresses, servesGateways, logsRequests, answersPings): (Bool, Bool, Bool, Bool)
     let ingressClass: String?
-    /// Whether a Service without ready pods keeps its routes, and so answers with 503.
+    /// Whether a Service without ready pods keeps its routes. Requests to such a Service then get status 503.
     let allowsEmptyServices: Bool
-    /// The Services, as `NAMESPACE/NAME`, whose addresses Ingresses and Gateways show.
+    /// The Services whose addresses appear in the status of Ingresses and of Gateways, as `NAMESPACE/NAME`.
     let (ingressService, gatewayService): (String?, String?)
     /// The flags that have no effect.
     let unread: [String]
@@ -61,7 +61,7 @@ struct TraefikFlags: Sendable {
         ingressService = take(ingress + ".ingressendpoint.publishedservice")
         let namespace = take(gateway + ".statusaddress.service.namespace") ?? "default"
         gatewayService = take(gateway + ".statusaddress.service.name").map { namespace + "/" + $0 }
-        // Accept this flag silently: the API server reports each object of Traefik's own kinds instead.
+        // Accept this flag silently, because the API server already reports each Traefik custom resource.
         _ = take("providers.kubernetescrd")
         unread = left.map(\.name)
     }

@@ -3,14 +3,14 @@ import API
 import Encoding
 import PodNetwork
 
-/// The routers that Traefik builds from Ingresses. It is pure: objects in, routes out.
+/// The routers that Traefik builds from Ingresses. Building them has no side effects.
 ///
 /// Source: a recording of Traefik 3.7.1. The router with the longest rule wins, so `/` beats the
 /// exact path `/exact`. Prefixes are compared by character, so `/prefix` matches `/prefixed`.
 struct TraefikRouters: Sendable {
     /// One rule of an Ingress.
     struct Router {
-        /// Empty for all hosts.
+        /// The host to match; an empty string matches all hosts.
         let host: String
         let path: PathMatch
         let backend: Backend
@@ -21,7 +21,7 @@ struct TraefikRouters: Sendable {
 
     static let middlewaresAnnotation = "traefik.ingress.kubernetes.io/router.middlewares"
 
-    /// Order: by priority.
+    /// The routers, sorted by priority.
     private var routers: [Router] = []
     private var certificates: [(host: String, secret: NamespacedName)] = []
 

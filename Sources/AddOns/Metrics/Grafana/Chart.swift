@@ -2,12 +2,12 @@ import Encoding
 import API
 import Simulation
 
-/// One panel with its data, which draws itself as text or as SVG.
+/// One panel with its data. A chart can be drawn as text or as SVG.
 struct Chart {
     static let columns = 61
 
     let title: String
-    /// The time from the first column to the last, which is now.
+    /// The time span of the chart. The last column is the current time.
     let length: Duration
     var queries: [String] = []
     /// The lines of the chart. Each has one value per column, or nil where data is missing.
@@ -75,7 +75,7 @@ struct Chart {
 
     // MARK: - For a browser
 
-    /// Lines differ in their dashes, not only in colour.
+    /// Draws one line. Each line has its own dash pattern as well as its own colour.
     private static func path(_ steps: String, line index: Int) -> String {
         let colors = ["#2a7de1", "#d9730d", "#2f9e62", "#c2479b", "#888"]
         let dashes = ["none", "8 6", "1 6", "12 6 1 6"]
@@ -109,7 +109,7 @@ struct Chart {
             """
     }
 
-    /// A page without scripts that reloads itself.
+    /// Renders the charts as a page that reloads itself and uses no scripts.
     static func page(_ title: String, _ charts: [Chart]) -> String {
         """
         <!doctype html><html lang="en"><meta charset="utf-8"><meta http-equiv="refresh" content="15">

@@ -66,7 +66,7 @@ struct GrafanaServer: Sendable {
         return .text(Chart.page(dashboard["title"].string ?? "Dashboard", charts))
     }
 
-    /// Whether the request has the administrator's password, or has none while anonymous access is on.
+    /// Whether the request has the administrator's password. With anonymous access, a request may omit the password.
     private func admits(_ request: HTTPRequest) -> Bool {
         let environment = container.process.environment
         guard let login = PasswordFile.login(of: request) else {

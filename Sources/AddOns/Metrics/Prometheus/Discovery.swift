@@ -71,7 +71,7 @@ struct Discovery: Sendable {
         return meta
     }
 
-    /// Replaces each character of the ASCII string `key` with `_`, except letters and digits.
+    /// Replaces each character of the ASCII string `key` that is not a letter or a digit with `_`.
     private static func labelName(_ key: String) -> String {
         let bytes = key.utf8.map { byte in
             switch Unicode.Scalar(byte) {
@@ -126,7 +126,7 @@ struct Discovery: Sendable {
         }
     }
 
-    /// `pods` is keyed by uid.
+    /// The targets for the addresses in `endpoints`. `pods` is keyed by UID.
     private static func targets(of endpoints: Endpoints, _ service: Service?, _ pods: [String: Pod])
         -> [Labels]
     {

@@ -9,7 +9,7 @@ import Userland
 struct PrometheusAPI {
     let store: SeriesStore
     let configuration: PrometheusConfiguration
-    /// The current time. Unit: milliseconds, like all times in this type.
+    /// The current time. All times in this type are in milliseconds.
     let now: Int
     let form: FormFields
 

@@ -86,7 +86,7 @@ extension Value {
     /// A YAML scalar such as `true` or `80`, as text.
     var scalarText: String { string ?? JSONWriter.text(self) }
 
-    /// Returns this value if it is a map that has only the fields in `known`, a space-separated list.
+    /// Returns this value if it is a map with only the fields in `known`, a space-separated list. Otherwise throws.
     func having(_ known: String) throws(QueryError) -> Value {
         guard object != nil || isNull else { throw QueryError("expected a map, got \(scalarText)") }
         if let other = object?.names.first(where: { !known.split(separator: " ").contains($0[...]) }

@@ -59,7 +59,7 @@ struct PrometheusServer: Sendable {
             tasks.append {
                 try await container.every(job.interval, as: .renewal, retention: Self.oldestAge) {
                     await job.scrape(into: store, container)
-                    // With a longer interval, a series goes stale between scrapes, so results depend on the time.
+                    // With a longer interval, a series goes stale between scrapes, so results depend on the query time.
                     return job.interval < .milliseconds(Query.lookback) ? .repeats : .undecided
                 }
             }

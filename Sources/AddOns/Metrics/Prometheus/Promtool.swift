@@ -11,7 +11,7 @@ struct PrometheusClient: Sendable {
     let url: String
     let web: WebClient
 
-    /// The `data` of the answer.
+    /// Calls `endpoint`, and returns the `data` field of the response.
     func ask(_ endpoint: String, _ parameters: [URLQuery.Pair]) async throws -> Value {
         let response = try await web.get(
             "\(url.hasSuffix("/") ? url : url + "/")api/v1/\(endpoint)?\(URLQuery.format(parameters))"
@@ -31,7 +31,7 @@ extension Labels {
     var title: String { self[Self.name] + unnamed.description }
 }
 
-/// `promtool query instant SERVER QUERY` and `promtool check config FILE`.
+/// Implements `promtool query instant SERVER QUERY` and `promtool check config FILE`.
 func runPromtool(_ container: AddOnContainer) async throws {
     let process = container.process
     let words = Array(container.process.arguments.dropFirst())

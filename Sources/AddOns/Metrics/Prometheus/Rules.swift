@@ -24,7 +24,7 @@ struct RuleGroup: Sendable {
         }
     }
 
-    /// Whether later evaluations repeat the one at `now`. The cluster must not have changed since `start`.
+    /// Whether later evaluations will repeat the result at `now`. The cluster must not have changed since `start`.
     ///
     /// - Parameter derived: The names of the metrics that the rules of all groups write.
     func outcome(
@@ -82,15 +82,15 @@ struct Rule: Sendable {
 
     var metric: String { isAlerting ? "ALERTS" : name }
 
-    /// When the first pending alert fires.
+    /// The earliest time at which a pending alert will fire.
     var nextFiring: SimulatedInstant? {
         active.value.filter { $0.state == "pending" }.map { $0.since.advanced(by: delay) }.min()
     }
 
     /// Whether the rule's result stays the same, because all of its inputs were constant during `span`.
     func isConstant(in store: SeriesStore, over span: ClosedRange<Int>, derived: [String]) -> Bool {
-        // After skipped passes, a range or a derived metric temporarily lacks points, which could
-        // wrongly resolve an active alert.
+        // After passes are skipped, range selectors and derived metrics temporarily lack points. That gap could wrongly
+        // resolve an active alert.
         query.isConstant(in: store, over: span)
             && (active.value.isEmpty || !query.readsRangeOrMetric(named: derived))
     }
@@ -162,7 +162,7 @@ struct Rule: Sendable {
     }
 }
 
-/// Replaces each `{{ NAME }}` in `template` by its `value`.
+/// Replaces each `{{ NAME }}` in `template` with the result of `value(NAME)`.
 func expand(_ template: String, _ value: (String) -> String) -> String {
     let parts = template.split(separator: "{{", omittingEmptySubsequences: false)
     return parts.dropFirst().reduce(into: String(parts.first ?? "")) { text, part in

@@ -3,13 +3,12 @@ import Encoding
 import Kinds
 package import Simulation
 
-/// Runs the admission plugins in order: first all mutate the object, then all validate it.
+/// Runs the admission plugins in order: first to mutate the object, and then to validate it.
 ///
-/// The plugins are set once, when their dependencies exist; every resource's store shares the
-/// chain.
+/// The plugins are set once, after their dependencies have been created. All resource stores share one chain.
 package final class AdmissionChain: Sendable {
     private let list: Confined<[any AdmissionPlugin]>
-    /// The plugins for each resource that has had a request.
+    /// Caches the list of applicable plugins for each resource that has been requested.
     private let byResource: Confined<NameTable<[any AdmissionPlugin]>>
 
     package init(_ simulation: Simulation) {
@@ -33,8 +32,8 @@ package final class AdmissionChain: Sendable {
         return found
     }
 
-    /// Admits a request whose body is not stored: an eviction, a binding, a token, a stream, a
-    /// review. Returns the body as mutated by webhooks and policies.
+    /// Admits a request whose body is not stored, that is, an eviction, a binding, a token request,
+    /// a stream or a review. Returns the body as mutated by webhooks and policies.
     ///
     /// - Throws: 400 if the body and the path name different namespaces, or an admission plugin's rejection.
     ///
@@ -84,7 +83,7 @@ package final class AdmissionChain: Sendable {
         }
     }
 
-    /// Records in a request's trace the changes and warnings of each plugin.
+    /// Records each plugin's changes and warnings in the request's trace.
     private struct Observer {
         private let trace: RequestTrace
         private var object: Value?

@@ -28,12 +28,12 @@ package struct AdmissionRequest: Sendable {
     /// The currently stored object; nil on create.
     package var oldObject: Value?
     package var isDryRun: Bool
-    /// The options of the request: `{"fieldManager":"kubectl","fieldValidation":"Strict"}`.
+    /// The request's options, such as `{"fieldManager":"kubectl","fieldValidation":"Strict"}`.
     var operationOptions: Value
     package var now: SimulatedInstant
     /// Collects the plugins' warnings for the client; nil for the server's own writes.
     package var warnings: WarningRecorder?
-    /// Where plugins annotate the audit event; nil if the request is not audited.
+    /// Collects the plugins' annotations for the audit event; nil if the request is not audited.
     var audit: AuditAnnotations?
     /// Records what each plugin did; nil for most requests.
     package var trace: RequestTrace?
@@ -72,7 +72,7 @@ package struct AdmissionRequest: Sendable {
         self.resource.resource == resource && self.resource.group == group && subresource.isEmpty
     }
 
-    /// The refusal of an admission plugin: 403 with `message` after "is forbidden: ".
+    /// The 403 error with which a plugin rejects the request. `message` follows the text "is forbidden: ".
     package func forbidden(_ message: String) -> Status {
         .forbidden(resource.groupResource, name, message)
     }
@@ -90,18 +90,18 @@ package protocol AdmissionPlugin: Sendable {
     /// Whether the plugin also sees bodies that are not stored: evictions, bindings, tokens,
     /// streams, reviews.
     var seesParts: Bool { get }
-    /// The names of the only resources that the plugin acts on; nil if it may act on any.
+    /// The names of the resources that the plugin is limited to; nil if the plugin may act on any resource.
     var resources: [String]? { get }
-    /// False if the plugin has nothing to do, which saves the chain an asynchronous call.
+    /// Whether the plugin acts on `request` in `phase`. Returning false saves the chain an asynchronous call.
     func handles(_ request: AdmissionRequest, in phase: AdmissionPhase) -> Bool
 
     /// Changes the object before it is validated.
     ///
-    /// - Throws: To reject the request.
+    /// - Throws: The error that rejects the request.
     func mutate(_ request: inout AdmissionRequest) async throws(Status)
     /// Checks the object as it will be stored.
     ///
-    /// - Throws: To reject the request.
+    /// - Throws: The error that rejects the request.
     func validate(_ request: inout AdmissionRequest) async throws(Status)
 }
 

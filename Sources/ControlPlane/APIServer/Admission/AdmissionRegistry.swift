@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Every admission plugin by upstream's name, in upstream's order, and which of them are on.
+/// Lists every admission plugin with upstream's name and in upstream's order, and selects the enabled ones.
 ///
 /// Upstream: kubernetes pkg/kubeapiserver/options/plugins.go AllOrderedPlugins,
 /// DefaultOffAdmissionPlugins.
@@ -20,7 +20,7 @@ package enum AdmissionRegistry {
     private struct Entry: Sendable {
         var name: String
         var isDefault = false
-        /// Nil for plugins that this server does not have.
+        /// Creates the plugin; nil if this server does not implement the plugin.
         var make: (@Sendable (Parts) -> any AdmissionPlugin)?
     }
 
@@ -132,11 +132,10 @@ package enum AdmissionRegistry {
             + "disable-admission-plugins overlapped"
     }
 
-    /// The plugins that are on, in order.
+    /// The enabled plugins, in order.
     ///
-    /// RBAC escalation checks, Service address allocation and the check for admin access
-    /// to devices are admission plugins that cannot be disabled, at the start and end of the chain;
-    /// upstream does these in its registries.
+    /// Three plugins, placed at the ends of the chain, cannot be disabled: the RBAC escalation check, Service address
+    /// allocation and the check for admin access to devices. Upstream does this work in its registries.
     static func plugins(
         _ parts: Parts, enable: [String], disable: [String]
     ) -> [any AdmissionPlugin] {

@@ -56,7 +56,7 @@ struct CertificateSubjectRestriction: AdmissionPlugin {
     }
 }
 
-/// Checks a user's permission on `signers`, by signer name or for the signer's whole domain.
+/// Checks that a user has a permission on `signers`, either for the signer's name or for its whole domain.
 ///
 /// Upstream: kubernetes pkg/registry/certificates/certificates/authorization.
 struct SignerAuthorization: Sendable {
@@ -68,7 +68,7 @@ struct SignerAuthorization: Sendable {
             && request.subresource == subresource
     }
 
-    /// - Throws: 403 unless the user may `verb` for the signer that `object` names.
+    /// - Throws: 403 unless the user has the permission `verb` on the signer that `object` names.
     func check(
         _ verb: String, signer object: Value, _ request: AdmissionRequest
     ) async throws(Status) {

@@ -50,9 +50,9 @@ struct DefaultIngressClass: AdmissionPlugin {
     }
 }
 
-/// Which of several classes is the default.
+/// Chooses the default among several classes.
 private enum DefaultClass {
-    /// The name of the newest class that is marked as the default. A tie goes to the first name.
+    /// The name of the newest class that is marked as the default. If there is a tie, the name that sorts first wins.
     static func name(among classes: [Value], annotation: String) -> String? {
         let marked = classes.filter { $0["metadata"]["annotations"][annotation].string == "true" }
         let newest = marked.map { $0["metadata"]["creationTimestamp"].string ?? "" }.max()

@@ -10,7 +10,7 @@ struct DefaultTolerationSeconds: AdmissionPlugin {
     var seconds = (notReady: 300, unreachable: 300)
 
     func mutate(_ request: inout AdmissionRequest) async throws(Status) {
-        // Also on update: replacing a pod by its manifest must not remove these tolerations.
+        // The plugin also runs on update, so that a pod keeps these tolerations when it is replaced from its manifest.
         guard [.create, .update].contains(request.operation), request.isFor("pods"),
             var pod = request.object
         else { return }

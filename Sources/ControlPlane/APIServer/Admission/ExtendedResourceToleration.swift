@@ -1,7 +1,7 @@
 import API
 
-/// Makes a pod that requests an extended resource tolerate the taint of the nodes that have it. Off
-/// by default.
+/// If a pod requests an extended resource, adds a toleration for the taint of the nodes that offer
+/// the resource. Off by default.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/extendedresourcetoleration.
 struct ExtendedResourceToleration: AdmissionPlugin {

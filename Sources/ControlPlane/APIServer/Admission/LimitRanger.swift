@@ -1,8 +1,8 @@
 import API
 import Simulation
 
-/// Gives containers the namespace's default requests and limits, and enforces the minimum, maximum
-/// and limit-to-request ratio of its LimitRanges.
+/// Sets a container's missing requests and limits to the namespace's defaults. Also enforces the minimum, the maximum
+/// and the limit-to-request ratio from the namespace's LimitRanges.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/limitranger/admission.go.
 struct LimitRanger: AdmissionPlugin {
@@ -77,7 +77,7 @@ struct LimitRanger: AdmissionPlugin {
         }
     }
 
-    /// Sets the resources that the container omits to their defaults, and returns their sorted names.
+    /// Sets defaults for the resources that the container omits, and returns the sorted names of those resources.
     private static func fill(
         _ defaults: Object, into container: inout Value, _ member: String
     ) -> [String] {
@@ -119,7 +119,7 @@ private struct LimitItem {
         }
     }
 
-    /// A claim has only requests, so both the minimum and the maximum apply to them.
+    /// Checks a claim's requests against both the minimum and the maximum, because a claim has no limits.
     func problems(ofClaim claim: Value) -> [String] {
         guard type == "PersistentVolumeClaim" else { return [] }
         let requests = ResourceAmounts(claim["spec"]["resources"]["requests"])
@@ -143,7 +143,7 @@ private struct LimitItem {
             + ratio.names.compactMap { tooUneven($0, requests, limits) }
     }
 
-    /// A message such as `maximum cpu usage per Pod is 1`.
+    /// Builds a message such as `maximum cpu usage per Pod is 1`.
     private func bound(_ word: String, _ name: String, _ amount: Quantity) -> String {
         "\(word) \(name) usage per \(type) is \(amount)"
     }

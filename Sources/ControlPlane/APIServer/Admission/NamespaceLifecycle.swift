@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Rejects new objects in missing or terminating namespaces, and the deletion of `default`,
+/// Rejects new objects in missing or terminating namespaces. Also prevents the deletion of the namespaces `default`,
 /// `kube-system` and `kube-public`.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/namespace/lifecycle.

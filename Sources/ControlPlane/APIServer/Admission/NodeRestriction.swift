@@ -51,7 +51,7 @@ struct NodeRestriction: AdmissionPlugin {
 
     // MARK: - Parts of objects, which their own handlers show
 
-    /// A kubelet gets only tokens that are bound to a pod on its node.
+    /// Allows a kubelet to request a token only if the token is bound to a pod on the kubelet's node.
     static func checkToken(
         _ subject: TokenIssuer.Subject, for user: UserInfo, _ resource: ServedResource
     ) throws(Status) {
@@ -131,7 +131,7 @@ struct NodeRestriction: AdmissionPlugin {
             return false
         }
         let domain = String(label[..<slash])
-        // A kubelet may set labels with these two prefixes on its node.
+        // A kubelet may set a label on its own node if the label has one of these two prefixes.
         for open in ["kubelet.kubernetes.io", "node.kubernetes.io"]
         where domain == open || domain.hasSuffix("." + open) {
             return false

@@ -1,6 +1,6 @@
 import API
 
-/// Refuses a resize after which a pod would request more CPU or memory than its whole node has.
+/// Rejects a resize if the pod would then request more CPU or memory than its node has in total.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/podresize.
 struct PodResizeValidator: AdmissionPlugin {

@@ -30,7 +30,7 @@ struct PodTopologyLabels: AdmissionPlugin {
         request.object = object
     }
 
-    /// The node that a new pod or a binding names; nil in all other requests.
+    /// The name of the node in a new pod or in a binding; nil for all other requests.
     private static func node(in request: AdmissionRequest) -> String? {
         guard request.resource.resource == "pods" else { return nil }
         switch request.subresource {

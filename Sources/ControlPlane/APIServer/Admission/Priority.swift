@@ -63,7 +63,7 @@ struct Priority: AdmissionPlugin {
             "PriorityClass \(name) is already marked as default. Only one default can exist")
     }
 
-    /// Keeps the values set on create, which a replacing manifest usually omits.
+    /// Keeps the pod's priority and preemption policy if an update omits them, as a manifest usually does.
     private func keepPriority(_ request: inout AdmissionRequest) {
         for field in ["priority", "preemptionPolicy"] where request.object["spec"][field] == nil {
             guard let former = request.oldObject["spec"][field] else { continue }

@@ -3,8 +3,8 @@ import Encoding
 
 /// Prevents users from granting permissions that they do not have.
 ///
-/// To write a role, a user must hold all its rules, or have the verb `escalate` on it; to write a
-/// binding, the user must hold all the rules of the role, or have `bind`.
+/// To write a role, a user needs either every permission in the role or the verb `escalate` on the role. To
+/// write a binding, the user needs either every permission in the bound role or the verb `bind`.
 ///
 /// Upstream: kubernetes pkg/registry/rbac/{role,rolebinding}/policybased/storage.go.
 struct RBACEscalation: AdmissionPlugin {
@@ -58,7 +58,7 @@ struct RBACEscalation: AdmissionPlugin {
         let resource = kind == "Role" ? "roles" : "clusterroles"
         if try await may("bind", resource, role, request) { return }
         guard let rules = index.rules(kind: kind, name: role, namespace: request.namespace) else {
-            // The error names the request's resource (the binding's), not the role's.
+            // The error names the resource type of the binding, although the missing object is the role.
             throw .notFound(request.resource.groupResource, role)
         }
         try check(rules, request)
@@ -169,7 +169,7 @@ enum RuleCover {
         return merged
     }
 
-    /// `{APIGroups:[""], Resources:["secrets"], Verbs:["get"]}`.
+    /// Formats a rule as `{APIGroups:[""], Resources:["secrets"], Verbs:["get"]}`.
     static func text(_ rule: AccessRule) -> String {
         func list(_ name: String, _ items: [String]) -> String? {
             items.isEmpty

@@ -17,8 +17,8 @@ struct RequestMatch: Sendable {
     /// Whether a rule for one API version also matches the other versions of the same resource.
     var takesEquivalents: Bool { value["matchPolicy"].string != "Exact" }
 
-    /// `labels` are the labels of the request's namespace. Without rules, a policy binding matches
-    /// every request (`takesAll`), and a webhook matches none.
+    /// Whether the request matches. `labels` are the labels of the request's namespace. If there are no
+    /// rules, a policy binding (`takesAll`) matches every request, but a webhook matches none.
     func matches(
         _ request: AdmissionRequest, namespaceLabels labels: [String: String],
         takesAll: Bool = false
@@ -76,8 +76,8 @@ struct RequestMatch: Sendable {
 // MARK: - Versions
 
 extension Registry {
-    /// The resource under which `match` sees a request: the request's own, or an equivalent one
-    /// that the rules name, such as another version. Nil if the request does not match.
+    /// The resource to show to the webhook or policy; nil if the request does not match `match`. The result is either
+    /// the requested resource or an equivalent resource from the rules, such as another version.
     func resource(
         wantedBy match: RequestMatch, _ request: AdmissionRequest,
         namespaceLabels labels: [String: String]
@@ -121,7 +121,7 @@ extension Registry {
 }
 
 extension Registry {
-    /// Converts an object that a webhook or a policy mutated back to the request's version.
+    /// Converts an object back to the request's version after a webhook or a policy has mutated the object.
     func taken(
         _ object: Value, from shown: AdmissionRequest, into request: AdmissionRequest
     ) async throws(Status) -> Value {
@@ -140,8 +140,8 @@ extension Registry {
     private static let namespaces = GroupVersionResource(
         group: "", version: "v1", resource: "namespaces")
 
-    /// The request's Namespace object; nil for a cluster-scoped request. For a request to a
-    /// Namespace, it is that Namespace with its new labels.
+    /// The request's Namespace object; nil for a cluster-scoped request. If the request targets a
+    /// Namespace, returns that Namespace with its new labels.
     func namespaceObject(of request: AdmissionRequest) -> Value? {
         if request.resource.resource == "namespaces", request.resource.group.isEmpty {
             return request.object ?? request.oldObject
@@ -152,7 +152,7 @@ extension Registry {
 }
 
 extension LabelSelector {
-    /// Unlike in a workload, an empty selector matches everything.
+    /// Whether the selector matches `labels`. An empty selector matches everything here, unlike in a workload.
     func selects(_ labels: [String: String]) -> Bool {
         isEmpty || ((try? selector())?.matches(labels) ?? false)
     }

@@ -7,10 +7,9 @@ import Simulation
 /// used 2, hard 3     create A ──▶ read used 2 ──▶ write used 3 if unchanged ──▶ stored
 ///                    create B ──▶ read used 2 ──▶ write fails, read used 3 ──▶ 403
 /// ```
-/// The charge is an optimistic update of the quota's status, so two creations at once cannot both
-/// use the last unit of the quota. The quota controller's next recount releases the charge of
-/// objects that were deleted or never stored. This plugin runs last, so no other plugin rejects a
-/// request after it is charged.
+/// The charge is an optimistic update of the quota's status, so two concurrent requests cannot both use the last unit
+/// of the quota. If an object is deleted or never stored, the quota controller releases the charge when it next
+/// recalculates usage. This plugin runs last, so no other plugin rejects a request after it is charged.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/resourcequota/controller.go.
 ///
@@ -55,7 +54,7 @@ struct ResourceQuotaAdmission: AdmissionPlugin {
         }
     }
 
-    /// Whether the request is charged: all creations, and those updates that can increase usage.
+    /// Whether the request is charged to quotas. True for every create, and for an update that can increase usage.
     private static func isCharged(_ request: AdmissionRequest) -> Bool {
         guard request.resource.group.isEmpty else {
             return request.operation == .create && request.subresource.isEmpty
@@ -115,7 +114,7 @@ private struct Bill: Sendable {
         return quota
     }
 
-    /// The error has the object's final name, even if the server generated the name.
+    /// Builds the 403 error. The message includes the object's final name, even if the server generated that name.
     private func refused(_ why: String) -> Status {
         var request = request
         request.name = object["metadata"]["name"].string ?? request.name

@@ -3,7 +3,7 @@ import Encoding
 import Kinds
 import Simulation
 
-/// Gives every pod its service account, and the account's token, CA and namespace as files.
+/// Assigns a service account to every pod, and mounts its token, the CA certificate and the namespace name as files.
 ///
 /// ```
 /// /var/run/secrets/kubernetes.io/serviceaccount/{token,ca.crt,namespace}
@@ -57,7 +57,7 @@ struct ServiceAccountAdmission: AdmissionPlugin {
         return try await registry.newest(Self.accounts, namespace: namespace, name: name)
     }
 
-    /// The pod's setting overrides the service account's.
+    /// Whether to mount the token. The pod's setting overrides the service account's setting.
     private static func shouldMount(_ pod: Value, _ account: Value) -> Bool {
         pod["spec"]["automountServiceAccountToken"].bool
             ?? account["automountServiceAccountToken"].bool ?? true

@@ -5,9 +5,9 @@ import Simulation
 
 /// Allocates the cluster IPs and node ports of a Service before it is stored.
 ///
-/// Cluster IPs are allocated by the last mutating admission plugin and recorded in the
-/// Services; `ClusterIPs` creates the IPAddress right after. Upstream allocates in the Service
-/// registry, after admission, by creating an IPAddress.
+/// This plugin runs last among the mutating plugins and records each cluster IP in its Service. `ClusterIPs` then
+/// creates the IPAddress. Upstream instead allocates an address after admission, when the Service registry creates the
+/// IPAddress.
 struct ServiceAllocation: AdmissionPlugin {
     let registry: Registry
     let addresses: ServiceAddresses

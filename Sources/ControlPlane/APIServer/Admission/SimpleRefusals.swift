@@ -34,8 +34,8 @@ struct DenyServiceExternalIPs: AdmissionPlugin {
     }
 }
 
-/// Allows required pod anti-affinity only per node; a wider topology could keep pods out of a whole
-/// zone. Off by default.
+/// Rejects required pod anti-affinity unless its topology is a single node. A wider topology could keep pods out of a
+/// whole zone. Off by default.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/antiaffinity.
 struct LimitPodHardAntiAffinityTopology: AdmissionPlugin {

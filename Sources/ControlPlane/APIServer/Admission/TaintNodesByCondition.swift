@@ -20,7 +20,7 @@ struct TaintNodesByCondition: AdmissionPlugin {
     }
 }
 
-/// Adds the finalizers that protect claims, volumes and VolumeAttributesClasses while in use.
+/// Adds finalizers that prevent the deletion of claims, volumes and VolumeAttributesClasses while they are in use.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/storage/storageobjectinuseprotection.
 struct StorageObjectInUseProtection: AdmissionPlugin {

@@ -7,7 +7,7 @@ import Simulation
 /// ```
 ///   Service there? ─▶ its port? ─▶ somebody behind it? ─▶ GET /apis/GROUP/VERSION ─▶ Available
 /// ```
-/// Their resources are added to this server's discovery documents.
+/// The resources of those servers are added to this server's discovery documents.
 ///
 /// Upstream: kubernetes kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go.
 final class APIServiceAvailability: ServerController {
@@ -19,7 +19,7 @@ final class APIServiceAvailability: ServerController {
     private static let recheck = Duration.seconds(30)
     /// The timeout for a server's response. Source: upstream's discovery client.
     private static let answerLimit = Duration.seconds(5)
-    /// The pause before a second try. A new endpoint is in the API before it is in kube-proxy's rules.
+    /// The delay before a retry. A new endpoint appears in the API before kube-proxy has rules for it.
     private static let retryPause = Duration.seconds(2)
     private static let discoveryFailure = "FailedDiscoveryCheck"
 
@@ -32,7 +32,7 @@ final class APIServiceAvailability: ServerController {
         var reason: String
         var message: String
         var resources: [APIResource] = []
-        /// Its OpenAPI v3 document; nil if it has none.
+        /// The server's OpenAPI v3 document; nil if it has none.
         var document: Value?
     }
 
@@ -73,7 +73,7 @@ final class APIServiceAvailability: ServerController {
         _ = try await checkAll()
     }
 
-    /// Checks each APIService and writes its condition; returns the conditions' reasons.
+    /// Checks each APIService and updates its condition. Returns the `reason` of each condition.
     private func checkAll() async throws(Status) -> [String] {
         var reasons: [String] = []
         var resources: [APIResource] = []

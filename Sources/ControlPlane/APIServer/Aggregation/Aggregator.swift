@@ -37,7 +37,7 @@ final class Aggregator: Sendable {
         }
     }
 
-    /// The APIServices that other servers serve, sorted by name.
+    /// The APIServices that are backed by extension API servers, sorted by name.
     var remoteServices: [RemoteAPIService] {
         services.value.values.sorted { $0.name < $1.name }
     }

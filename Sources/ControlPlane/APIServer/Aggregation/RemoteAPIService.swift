@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// An APIService that names another server for its group and version.
+/// An APIService that delegates its group and version to another server.
 struct RemoteAPIService: Hashable, Sendable {
     /// The name of the object: `v1alpha1.wardle.example.com`.
     let name: String
@@ -14,7 +14,7 @@ struct RemoteAPIService: Hashable, Sendable {
     let authorities: String?
     let isAvailable: Bool
 
-    /// Nil for a group that this server serves itself.
+    /// Returns nil if this server serves the group itself.
     init?(_ value: Value) {
         let spec = value["spec"]
         guard let target = spec["service"] else { return nil }
@@ -35,6 +35,6 @@ struct RemoteAPIService: Hashable, Sendable {
 
     /// The path prefix that is forwarded to the other server.
     var path: String { "/apis/\(groupVersion)" }
-    /// The name that its certificate must be valid for.
+    /// The host name that the other server's certificate must be valid for.
     var serverName: String { "\(service).\(namespace).svc" }
 }

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Lets the cluster's components talk to another API server as they talk to this one.
+/// Lets the cluster's components use an extension API server in the same way as this server.
 ///
 /// Inside the process, objects are passed as value trees. They are encoded as JSON for the other
 /// server, and its response is decoded into trees. Requests that came as bytes pass unchanged.

@@ -11,7 +11,7 @@ package struct AuditLog: Sendable {
     private let policy: AuditPolicy
     private let write: @Sendable ([UInt8]) async -> Void
 
-    /// A log that hands each line to `write`.
+    /// Creates a log that passes each line to `write`.
     package init(_ policy: AuditPolicy, write: @escaping @Sendable ([UInt8]) async -> Void) {
         self.policy = policy
         self.write = write

@@ -1,7 +1,7 @@
 package import API
 import Encoding
 
-/// Decides how much the audit log records of a request: the first rule that matches counts.
+/// Decides how much of a request the audit log records. The first matching rule applies.
 ///
 /// Upstream: kubernetes apiserver/pkg/audit/policy/checker.go.
 package struct AuditPolicy: Sendable {
@@ -71,7 +71,7 @@ package struct AuditPolicy: Sendable {
             }
     }
 
-    /// An empty list matches everything.
+    /// Whether `list` contains any of `words`. An empty list matches everything.
     private static func admits(_ list: Value?, _ words: [String]) -> Bool {
         let list = list.array ?? []
         return list.isEmpty || words.contains { list.contains(.string($0)) }

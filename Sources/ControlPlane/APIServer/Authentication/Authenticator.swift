@@ -71,7 +71,7 @@ struct Authenticator: Sendable {
 final class CertificateAuthenticator: Sendable {
     private let simulation: Simulation
     private let verifier: CertificateVerifier
-    /// A cache from leaf certificate (DER) to user. A verification costs as much as a hundred reads.
+    /// Caches the user of each leaf certificate (DER), because a verification costs as much as a hundred reads.
     private let known: Confined<[Leaf: Holder]>
 
     private struct Holder {

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Authenticates by bootstrap token, with which a new node asks for its first certificate.
+/// Authenticates by bootstrap token. A new node uses such a token to request its first certificate.
 ///
 /// ```
 /// Authorization: Bearer 07401b.f395accd246ae52d

@@ -3,10 +3,10 @@ import Encoding
 
 /// Handles the `Impersonate-*` headers, with which an authorized user acts as another user.
 ///
-/// A user can be authorized in two ways. The older way needs the verb `impersonate` on each
-/// impersonated attribute: user, groups, uid and extra. The newer, narrower way needs a verb for
-/// the mode (`impersonate:user-info`) on the user, and a verb for the mode and the action
-/// (`impersonate-on:user-info:list`) on the requested resource.
+/// A user can be authorized in two ways. The older way needs the verb `impersonate` on each impersonated attribute:
+/// user, groups, uid and extra. The newer, narrower way needs two permissions: a verb such as `impersonate:user-info`
+/// (the mode) on the user, and a verb such as `impersonate-on:user-info:list` (the mode and the action) on the
+/// requested resource.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/filters/impersonation.
 ///
@@ -30,12 +30,12 @@ struct Impersonation: Sendable {
 
     // MARK: - The headers
 
-    /// A fast check that is false for nearly every request, because no header begins with the letter I.
+    /// Whether any header name begins with the letter I. This fast check rules out nearly all requests.
     private static func mayBeAsked(_ headers: HTTPHeaders) -> Bool {
         headers.fields.contains { ($0.name.utf8.first ?? 0) | 0x20 == UInt8(ascii: "i") }
     }
 
-    /// The user that the headers ask to impersonate; nil if they name no user.
+    /// The user specified in the impersonation headers; nil if the headers specify no user.
     private static func wish(_ headers: HTTPHeaders) -> UserInfo? {
         let wish = parts(headers)
         return wish.username.isEmpty ? nil : wish
@@ -52,8 +52,8 @@ struct Impersonation: Sendable {
             groups: headers.all("Impersonate-Group"), extra: extra)
     }
 
-    /// The error for headers that impersonate groups, a uid or extra fields without a user;
-    /// otherwise nil. The message formats each of them as Go prints an ObjectReference.
+    /// The error message if the headers specify groups, a uid or extra fields but no user; otherwise nil. The message
+    /// shows each of those values in Go's format for an ObjectReference.
     static func problem(_ headers: HTTPHeaders) -> String? {
         guard mayBeAsked(headers) else { return nil }
         let parts = parts(headers)
@@ -83,7 +83,7 @@ struct Impersonation: Sendable {
         return user
     }
 
-    /// Namespace and name in `system:serviceaccount:NAMESPACE:NAME`.
+    /// Extracts the namespace and the name from `system:serviceaccount:NAMESPACE:NAME`.
     static func serviceAccount(_ username: String) -> (namespace: String, name: String)? {
         let parts = username.split(separator: ":", omittingEmptySubsequences: false)
         guard parts.count == 4, parts[0] == "system", parts[1] == "serviceaccount" else {

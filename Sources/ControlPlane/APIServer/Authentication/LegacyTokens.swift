@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Service-account tokens from before the TokenRequest API: stored in a Secret, never expiring.
+/// Handles service-account tokens that predate the TokenRequest API. They are stored in a Secret and never expire.
 ///
 /// Such a token is valid as long as its account exists and its Secret still holds it. The Secret
 /// records the day of the token's last use, so that unused tokens can be found.
@@ -37,7 +37,7 @@ struct LegacyTokens: Sendable {
         }
     }
 
-    /// Whether the Secret of `claims` holds a token for which `isSame` is true, and is still valid.
+    /// Whether the Secret referenced by `claims` is still valid and holds a token that satisfies `isSame`.
     func isKept(_ claims: Claims, isSame: @Sendable (String) -> Bool) async -> Bool {
         var secret = registry.cached(
             Self.secrets, namespace: claims.namespace, name: claims.secret)
@@ -73,8 +73,7 @@ struct LegacyTokens: Sendable {
         String(CivilTime(instant).rfc3339.prefix(10))
     }
 
-    /// The ConfigMap that records since when token use is tracked, for the cleanup of unused
-    /// tokens.
+    /// The ConfigMap that records when the tracking of token use began. The cleanup of unused tokens needs that date.
     static func tracking(since instant: SimulatedInstant) -> Value {
         [
             "kind": "ConfigMap", "apiVersion": "v1",

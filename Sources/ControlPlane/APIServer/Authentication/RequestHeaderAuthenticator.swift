@@ -15,12 +15,12 @@ struct RequestHeaderAuthenticator: Sendable {
     static let clientName = "front-proxy-client"
     private static let extraPrefix = "x-remote-extra-"
 
-    /// `authorities` are DER of the CAs that sign the certificates of front proxies.
+    /// `authorities` are the DER certificates of the CAs that sign front proxy certificates.
     init(_ simulation: Simulation, authorities: [[UInt8]]) {
         certificates = CertificateAuthenticator(simulation, authorities: authorities)
     }
 
-    /// Nil unless the request comes from a front proxy, whatever its headers say.
+    /// The user specified in the headers; nil if the request does not come from a front proxy.
     func user(of request: APIRequest) -> UserInfo? {
         guard let name = request.headers["X-Remote-User"],
             certificates.user(of: request.peer.certificateChain)?.username == Self.clientName

@@ -4,10 +4,9 @@ import Simulation
 
 /// Authenticates by service-account token.
 ///
-/// A token is valid if its signature is correct, it has not expired, its audience is the API
-/// server, and the objects that it is bound to still exist with the same uid. These objects are the
-/// service account and, optionally, a pod, secret or node. An object that is being deleted counts
-/// until a minute after its `deletionTimestamp`.
+/// A token is valid if its signature is correct, it has not expired, its audience is the API server, and the objects
+/// that it is bound to still exist with the same uid. These objects are the service account and, optionally, a pod,
+/// secret or node. An object that is being deleted is treated as existing until a minute after its `deletionTimestamp`.
 ///
 /// Upstream: kubernetes pkg/serviceaccount/claims.go.
 final class TokenAuthenticator: Sendable {
@@ -30,12 +29,12 @@ final class TokenAuthenticator: Sendable {
     /// The claims of a token with a valid signature.
     func claims(of token: String) -> Value? { issuer.claims(of: token) }
 
-    /// A token's audiences; without `aud`, this server.
+    /// A token's audiences. A token without `aud` has this server as its audience.
     func audiences(of claims: Value) -> [String] {
         claims["aud"].array?.compactMap(\.string) ?? [issuer.issuer]
     }
 
-    /// Why a token with a valid signature is rejected. A TokenReview reports it.
+    /// The reason for rejecting a token that has a valid signature. A TokenReview reports this reason.
     struct Rejection: Error {
         let reason: String
 
@@ -77,13 +76,13 @@ final class TokenAuthenticator: Sendable {
         } else if let secret = bound["secret"] {
             try await check(secret, "secrets", in: namespace)
         } else if let node = bound["node"] {
-            // A token that is bound to a node needs that node. A token that is bound to a pod does not.
+            // The node must exist only if the token is bound to the node itself, not to a pod.
             try await check(node, "nodes", in: "")
         }
         return Self.user(claims)
     }
 
-    /// - Throws: Unless the object to which a token is bound still exists.
+    /// - Throws: If the object that the token is bound to no longer exists.
     private func check(_ reference: Value?, _ resource: String, in namespace: String)
         async throws(Rejection)
     {
@@ -114,7 +113,7 @@ final class TokenAuthenticator: Sendable {
         return Self.user(named.namespace, named.account, uid: named.accountUID)
     }
 
-    /// Whether the object is there, and its `deletionTimestamp` is at most `leeway` ago.
+    /// Whether the object exists. An object is treated as gone once its `deletionTimestamp` is older than `leeway`.
     ///
     /// Asks the cache first, and etcd only if the cache lacks the object.
     private func exists(

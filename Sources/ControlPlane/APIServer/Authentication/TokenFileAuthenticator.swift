@@ -14,7 +14,7 @@ package struct TokenFileAuthenticator: Sendable {
 
     package init() {}
 
-    /// - Throws: For a line without token, name and uid.
+    /// - Throws: If a line lacks a token, a name or a uid.
     package init(_ text: String) throws(TokenFileError) {
         for (index, line) in text.split(whereSeparator: \.isNewline).enumerated() {
             let fields = Self.fields(of: line)

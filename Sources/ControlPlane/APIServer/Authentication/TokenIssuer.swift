@@ -16,7 +16,7 @@ struct TokenIssuer: Sendable {
 
     /// The public keys whose signatures are accepted.
     private let publicKeys: [[UInt8]]
-    /// `--service-account-extend-token-expiration`.
+    /// The value of `--service-account-extend-token-expiration`.
     private let extendsExpiration: Bool
 
     init(
@@ -40,18 +40,18 @@ struct TokenIssuer: Sendable {
         /// The name of the pod's node, even if no such Node object exists.
         var podNode: String?
         var secret: (name: String, uid: String)?
-        /// The node of that pod or, without a pod, the node that the token is bound to.
+        /// The pod's node. If the token has no pod, this is the node that the token is bound to.
         var node: (name: String, uid: String)?
     }
 
-    /// Returns a token and the end of its `lifetime`, before which the holder should renew it.
+    /// Returns a token and the time at which its `lifetime` ends. The holder should renew the token before that time.
     ///
-    /// The token that admission mounts into pods stays valid for a year, for the sake of programs
-    /// that read it only once. Its claim `warnafter` has the end of `lifetime`.
+    /// A token that is mounted into a pod by admission stays valid for a year, because some programs read the
+    /// token only once. In that token, the `warnafter` claim marks the end of `lifetime`.
     ///
     /// Upstream: kubernetes pkg/registry/core/serviceaccount/storage/token.go.
     ///
-    /// Unit: `lifetime` in seconds.
+    /// `lifetime` is in seconds.
     func issue(
         to subject: Subject, audiences: [String], lifetime: Int
     ) throws(Status) -> (token: String, expiration: SimulatedInstant) {

@@ -1,6 +1,6 @@
 package import API
 
-/// Several authorizers: the first that has an opinion decides.
+/// Asks several authorizers in order. The first one that has an opinion decides.
 package struct AuthorizerUnion: Authorizer {
     package var authorizers: [any Authorizer]
 

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Authorizes kubelets to read what their node's pods need and to write their own objects.
+/// Authorizes each kubelet to read the objects that its pods need, and to write its own objects.
 ///
 /// Upstream: kubernetes plugin/pkg/auth/authorizer/node/node_authorizer.go.
 ///
@@ -76,7 +76,7 @@ struct NodeAuthorizer: Authorizer {
         AccessDecision(.noOpinion, "no relationship found between node '\(node)' and this object")
     }
 
-    /// Whether the secret is needed to mount a volume of a pod on the node.
+    /// Whether a pod on the node has a volume that cannot be mounted without the secret.
     private func isNeededByVolume(_ request: AccessRequest, node: String) -> Bool {
         pods.contains(node) { pod in
             volumes(of: pod).contains {
@@ -99,7 +99,7 @@ struct NodeAuthorizer: Authorizer {
         }
     }
 
-    /// A node may access a volume if a pod on the node uses the claim that the volume is bound to.
+    /// A node may access a volume if the volume is bound to a claim and a pod on the node uses that claim.
     private func volume(_ request: AccessRequest, node: String) -> AccessDecision {
         guard request.verb == "get", request.subresource.isEmpty else {
             return AccessDecision(
@@ -176,7 +176,7 @@ struct NodeAuthorizer: Authorizer {
         }
     }
 
-    /// Allows a request that a field selector restricts to the kubelet's own node.
+    /// Allows the request if its field selector selects only the kubelet's own node; otherwise returns nil.
     private static func limited(
         _ request: AccessRequest, to node: String, by field: String
     ) -> AccessDecision? {
@@ -225,7 +225,7 @@ struct NodeAuthorizer: Authorizer {
     }
 }
 
-/// The secrets that a persistent volume is mounted with.
+/// Finds the Secrets that are needed to mount a PersistentVolume.
 ///
 /// Upstream: kubernetes pkg/api/v1/persistentvolume/util.go VisitPVSecretNames.
 enum VolumeSecrets {

@@ -2,14 +2,14 @@ import API
 import Encoding
 import Simulation
 
-/// Bindings by subject and roles by name, kept up to date by the watch cache.
+/// An index of bindings by subject and of roles by name. The watch cache keeps the index up to date.
 ///
-/// The index is built at the first authorization check. After that, a change of a role or a binding
-/// updates only its own entries.
+/// The index is built at the first authorization check. After that, when a role or a binding
+/// changes, only that object's entries are updated.
 final class RBACIndex: Sendable {
     /// One subject of a binding.
     final class Binding: Sendable {
-        /// The binding's key in etcd, by which a subject's bindings are sorted.
+        /// The binding's key in etcd. A subject's bindings are sorted by this key.
         fileprivate let key: String
         /// The keys of the subject and of the role in the index's tables.
         fileprivate let holder: String
@@ -160,8 +160,8 @@ final class RBACIndex: Sendable {
     }
 }
 
-/// A key such as `7/default/User/alice`. It starts with the namespace's length, because a review's
-/// namespace may have slashes.
+/// Builds a key such as `7/default/User/alice`. The key starts with the length of the namespace, because the namespace
+/// in an access review may contain slashes.
 private func tableKey(_ kind: String, _ name: String, in namespace: String) -> String {
     String(joining: [String(namespace.utf8.count), "/", namespace, "/", kind, "/", name])
 }

@@ -1,7 +1,7 @@
 package import API
 import Kinds
 
-/// The objects that an API server of a kubeadm cluster creates at startup if they are missing.
+/// The objects that the API server in a kubeadm cluster creates at startup if they are missing.
 ///
 /// They have no uid, resourceVersion or timestamp yet. The registry creates them in this order,
 /// like any new object, and skips those that already exist.
@@ -10,7 +10,7 @@ package enum BootstrapPolicy {
     package static let objects: [Value] =
         namespaces + priorityClasses + roles + FlowControlData.objects
 
-    /// The name in `managedFields` of the API server component that creates the object.
+    /// The API server component that creates `object`, as named in `managedFields`.
     static func manager(of object: Value) -> String {
         object["apiVersion"].string?.hasPrefix("flowcontrol.") == true
             ? FlowControlData.manager : "kube-apiserver"
@@ -28,7 +28,7 @@ package enum BootstrapPolicy {
             ]
         }
 
-    /// RBAC: the API server's own defaults, then what kubeadm adds.
+    /// The RBAC objects: first the API server's defaults, then those that kubeadm adds.
     package static let roles: [Value] =
         BootstrapPolicyParser.parse(BootstrapRBACData.text.description, marksDefaults: true)
         + BootstrapPolicyParser.parse(KubeadmPolicyData.text, marksDefaults: false)

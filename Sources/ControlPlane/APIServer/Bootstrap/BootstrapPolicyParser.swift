@@ -1,6 +1,6 @@
 import API
 
-/// Reads RBAC objects from compact text, one fact a line.
+/// Parses RBAC objects from a compact text format with one fact per line.
 ///
 /// ```
 /// ClusterRole system:example                  an object: kind and name, `namespace/name` for a Role
@@ -13,10 +13,10 @@ import API
 ///   to ServiceAccount kube-system/example     a subject, as many as there are lines
 /// ```
 struct BootstrapPolicyParser {
-    /// Whether to add the label and annotation of the API server's default objects, which kubeadm's lack.
+    /// Whether to mark the objects as API server defaults, with a label and an annotation. False for kubeadm's objects.
     let marksDefaults: Bool
     private var drafts: [Draft] = []
-    /// Lists that occur again and again (`get,list,watch`) are made once and shared.
+    /// Caches recurring lists, such as `get,list,watch`, so that each is created only once.
     private var lists: [Substring: Value] = [:]
 
     /// An object whose lines have been read but whose aggregated rules are not known yet.
@@ -120,7 +120,7 @@ struct BootstrapPolicyParser {
         }
     }
 
-    /// The rules of all roles that belong to one of `parts`, each once, in the roles' order.
+    /// The rules of all roles that belong to one of `parts`, in the order of the roles and without duplicates.
     private func collected(_ parts: [String]) -> [Rule] {
         var rules: [Rule] = []
         var seen: Set<Substring> = []

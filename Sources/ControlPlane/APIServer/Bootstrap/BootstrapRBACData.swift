@@ -1,4 +1,4 @@
-/// The RBAC objects that every API server creates: facts read off a fresh 1.36 cluster.
+/// The RBAC objects that every API server creates, as recorded from a fresh 1.36 cluster.
 ///
 /// Written by `Scripts/generate/make-bootstrap.py`; `BootstrapPolicyParser` describes the lines.
 enum BootstrapRBACData {

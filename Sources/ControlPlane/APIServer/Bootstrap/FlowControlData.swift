@@ -26,7 +26,7 @@ enum FlowControlData {
         Level(name: "workload-low", shares: 100, lendablePercent: 90, queues: (128, 6, 50)),
     ]
 
-    /// The requests that belong to a level. `rules` match resource requests; `urls` adds all
+    /// Selects the requests for a priority level. `rules` match resource requests; `urls` adds all
     /// non-resource paths.
     fileprivate struct Schema {
         var name: String
@@ -147,7 +147,7 @@ extension FlowControlData.Schema {
 }
 
 extension FlowControlData {
-    /// The name in `managedFields` of the API server component that maintains these objects.
+    /// The API server component that maintains these objects, as named in `managedFields`.
     static let manager = "api-priority-and-fairness-config-producer-v1"
 
     fileprivate static func object(_ kind: String, _ name: String, _ spec: Value) -> Value {

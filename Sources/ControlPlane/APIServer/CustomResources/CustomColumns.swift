@@ -8,7 +8,7 @@ import Simulation
 struct CustomColumns: Sendable {
     let table: TableDefinition
 
-    /// `columns` are `additionalPrinterColumns`; without any the age is shown.
+    /// `columns` are the `additionalPrinterColumns`. If the list is empty, the table shows the age.
     init(_ columns: [Value]) {
         let age: Value = [
             "name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp",

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// One served version of a custom resource: its definition, compiled.
+/// The compiled definition of one served version of a custom resource.
 ///
 /// Rebuilt whenever the definition changes; requests in flight keep the old one.
 ///
@@ -82,7 +82,7 @@ final class CustomKind: Sendable {
         return DecodedObject(value: pruned.value.sortedThroughout, strictErrors: problems)
     }
 
-    /// An object from the store as this version serves it.
+    /// Converts a stored object to the form that this version serves.
     ///
     /// The definition may have changed since the object was stored, so unknown fields are pruned
     /// and defaults are applied again.
@@ -163,7 +163,7 @@ struct CustomDefinition: Sendable {
         versions.compactMap { $0["schema"]["openAPIV3Schema"].map(StructuralSchema.init) }
     }
 
-    /// The formats in its schemas that the API server does not know.
+    /// The unrecognized `format` values in the definition's schemas.
     var foreignFormats: [String] { schemas.flatMap(\.foreignFormats) }
 
     /// The kinds that are served, in the order of the versions.

@@ -1,9 +1,9 @@
 import API
 
-/// A custom resource as its definition describes it, for server-side apply.
+/// Describes a custom resource's structure for server-side apply, based on its definition.
 ///
 /// As for built-in types, `x-kubernetes-list-type` and `x-kubernetes-map-type` decide which parts
-/// can have their own owner. A list without a list type is replaced as a whole.
+/// can be owned separately. A list without a list type is replaced as a whole.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/internal/typeconverter.go.
 struct CustomMergeType: MergeType {
@@ -28,7 +28,7 @@ struct CustomMergeType: MergeType {
         return MergeMember(.untyped, isNamed: false)
     }
 
-    /// The default that the definition gives to a key of a list.
+    /// The default value of the list key `name`, according to the definition.
     func keyDefault(_ name: String) -> Value? { schema.property(name)?.defaultValue }
 
     private static func shape(_ schema: StructuralSchema) -> MergeShape {

@@ -23,7 +23,7 @@ final class CustomResources: Sendable {
     private struct State {
         /// For each definition, the fields that were compiled and the resulting kinds.
         var served: [String: (source: Value, kinds: [CustomKind], listed: [APIResource])] = [:]
-        /// The group of each definition that has a requested name that is not accepted yet.
+        /// The definitions that are waiting for a name to be accepted. Maps each definition to its group.
         var wantingNames: [String: String] = [:]
         /// When each definition is due to be reconciled.
         var due: [String: SimulatedInstant] = [:]
@@ -47,7 +47,7 @@ final class CustomResources: Sendable {
         registry.cachedList(CustomDefinition.resource).map { CustomDefinition($0) }
     }
 
-    /// Follows the definitions; call it once the built-in resources are registered.
+    /// Watches the definitions. Call it after the built-in resources are registered.
     func follow() {
         registry.store(CustomDefinition.resource)?.cache.onChange { [weak self] change in
             guard let self else { return }
@@ -59,7 +59,7 @@ final class CustomResources: Sendable {
         let changed = CustomDefinition(change.object)
         if sync(changed.name, change.isDeletion ? nil : changed) { updateCatalog() }
         enqueue(changed.name)
-        // A name that one definition releases becomes available to the others in its group.
+        // When a definition releases a name, the other definitions in its group can use that name.
         for (name, group) in state.value.wantingNames where group == changed.group { enqueue(name) }
     }
 
@@ -76,7 +76,7 @@ final class CustomResources: Sendable {
 
     /// Updates the registry to serve the definition `name`, or to stop serving it if it was deleted.
     ///
-    /// Returns whether that has changed what is served.
+    /// Returns whether the served resources changed.
     private func sync(_ name: String, _ definition: CustomDefinition?) -> Bool {
         state.value.wantingNames[name] = definition.flatMap {
             $0.names == $0.requestedNames ? nil : $0.group
@@ -107,8 +107,8 @@ final class CustomResources: Sendable {
         registry.setCustomCatalog(CustomCatalog.sorted(listed))
     }
 
-    /// The fields that the served kinds depend on. A change of only the conditions does not rebuild
-    /// the kinds.
+    /// The definition's fields from which the served kinds are built. The conditions are excluded, so that changing
+    /// them does not rebuild the kinds.
     private static func source(_ definition: CustomDefinition) -> Value {
         [
             "spec": definition.value["spec"] ?? .null,
@@ -185,7 +185,7 @@ final class CustomResources: Sendable {
         enqueue(definition.name, after: Self.recheck)
     }
 
-    /// True if no object is left.
+    /// Deletes the definition's objects. Returns true if none are left.
     private func deleteObjects(of definition: CustomDefinition) async throws(Status) -> Bool {
         guard let kind = state.value.served[definition.name]?.kinds.first,
             let store = registry.store(kind.resource)
@@ -241,7 +241,7 @@ enum CustomCatalog {
         "delete", "deletecollection", "get", "list", "watch",
     ]
 
-    /// All served resources, by group, version and name, with the groups in that order.
+    /// Sorts the served resources by group, version and name, and returns them with their groups in the same order.
     static func sorted(_ served: [APIResource]) -> (
         groups: [ResourceCatalog.Group], resources: [APIResource]
     ) {

@@ -1,6 +1,6 @@
 import API
 
-/// The schemas of a custom resource as the OpenAPI documents show them: of an object and of a list.
+/// Builds the OpenAPI schemas of a custom resource: one for an object and one for a list.
 ///
 /// ```
 /// websites.extensions.example.com, v1      com.example.extensions.v1.Website
@@ -45,7 +45,7 @@ struct CustomSchemas {
     private func object(_ kind: CustomKind) -> Value {
         let source = kind.schema.source
         if version == .v2, Self.isOpen(source) {
-            // List no properties: if any were listed, kubectl would reject all others.
+            // Publish no properties. If the schema listed any, kubectl would reject every unlisted property.
             return [
                 "type": "object", "x-kubernetes-group-version-kind": identity(kind, kind.kind),
             ]
@@ -78,8 +78,8 @@ struct CustomSchemas {
         ]
     }
 
-    /// OpenAPI v2 has neither alternatives nor null, and kubectl rejects what the schema does not
-    /// list. So a schema that needs either is published as open.
+    /// Converts a schema for OpenAPI v2, which supports neither alternatives nor null. If the schema uses either
+    /// feature, it is published as an open schema, because kubectl rejects values that a schema does not list.
     ///
     /// Upstream: kubernetes apiextensions-apiserver/pkg/controller/openapi/v2/conversion.go.
     func published(_ schema: Value) -> Value {

@@ -17,8 +17,8 @@ struct CustomStrategy: Strategy {
     /// Every custom resource has a generation, even if it has no field `spec`.
     var generationMembers: [String] { ["spec"] }
 
-    /// Any change outside `metadata` increases the generation. A change of `status` does so only if
-    /// there is no status subresource.
+    /// Any change outside `metadata` increases the generation. The exception is a change to
+    /// `status` when the resource has a status subresource.
     func makesNewGeneration(_ object: Value, old: Value) -> Bool {
         func counted(_ object: Value) -> Value {
             var object = object
@@ -39,7 +39,7 @@ struct CustomStrategy: Strategy {
         _ object: Value, old: Value, _ context: StrategyContext
     ) -> [FieldError] { problems(object, old: old, context) }
 
-    /// Warns of each new finalizer that a built-in kind would refuse.
+    /// Warns about each new finalizer that would be rejected on a built-in kind.
     func warnings(for object: Value, old: Value?, _ context: StrategyContext) -> [String] {
         let known = old["metadata"]["finalizers"].array ?? []
         let added = (object["metadata"]["finalizers"].array ?? []).filter {

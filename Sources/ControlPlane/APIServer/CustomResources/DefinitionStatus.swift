@@ -10,7 +10,7 @@ import Simulation
 ///      │    names taken    Established=False (Installing)
 ///      └─────────────────▶ NamesAccepted=False, Established=False (NotAccepted)
 /// ```
-/// An established definition stays established, even if a name that it requests later has a conflict.
+/// An established definition stays established, even if it later requests a name that is already in use.
 ///
 /// Upstream: naming_controller.go, establishing_controller.go, apiapproval_controller.go of
 /// kubernetes apiextensions-apiserver/pkg/controller.

@@ -3,7 +3,7 @@ import Encoding
 import Kinds
 import Simulation
 
-/// The rules of CustomResourceDefinitions themselves.
+/// The strategy for CustomResourceDefinitions.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/registry/customresourcedefinition/strategy.go.
 struct DefinitionStrategy: Strategy {
@@ -78,7 +78,7 @@ struct DefinitionStrategy: Strategy {
             now: now)
     }
 
-    /// The first delete sets only the timestamp, without a grace period.
+    /// On the first delete request, sets `deletionTimestamp` but no grace period.
     func markDeleted(_ object: inout Value, at timestamp: String) -> Bool {
         guard object["metadata"]["deletionTimestamp"] == nil else { return false }
         object["metadata"]["deletionTimestamp"] = .string(timestamp)

@@ -4,7 +4,7 @@ import Kinds
 
 /// Validates the versions of a CustomResourceDefinition.
 ///
-/// Upstream moves fields that are equal in all versions into the spec, and validates them there:
+/// If a field is equal in all versions, upstream moves the field into the spec and validates it there:
 /// ```
 /// versions: [{name: v1, schema: A, ...}]                        spec.validation.openAPIV3Schema
 /// versions: [{name: v1, schema: A, ...}, {name: v2, schema: B}]
@@ -124,7 +124,7 @@ extension DefinitionValidation {
                 errors += columnProblems(column, path.index(index))
             }
         }
-        // Upstream finds the schema only at the same level as `selectableFields`: in the spec or in
+        // Upstream finds the schema only if it is at the same level as `selectableFields`: both in the spec, or both in
         // the version.
         let areShared = isShared("selectableFields", versions)
         let isBeside = areShared == isShared("schema", versions)

@@ -36,7 +36,7 @@ enum DefinitionValidation {
         storageProblems(definition)
     }
 
-    /// `status.storedVersions` must include the current storage version.
+    /// Checks that `status.storedVersions` includes the current storage version.
     private static func storageProblems(_ definition: CustomDefinition) -> [FieldError] {
         let stored = Field(definition.value)["status"]["storedVersions"]
         let current = definition.versions.last { $0["storage"].bool == true }

@@ -44,7 +44,7 @@ enum MergeRules {
         return type.text == wanted ? [] : [type.invalid(detail)]
     }
 
-    /// The items of a set are compared as a whole.
+    /// Checks that a set's items are atomic, because they are compared as a whole.
     private static func setItems(_ items: Field) -> [FieldError] {
         let listType = items["x-kubernetes-list-type"]
         let wrong: Field
@@ -54,7 +54,7 @@ enum MergeRules {
         case "array" where listType.isSet && listType.text != "atomic": wrong = listType
         default: return []
         }
-        // Upstream's error shows the list type, even if the map type is the wrong one.
+        // Upstream's error shows the list type, even if the invalid field is the map type.
         return [
             wrong.invalid(
                 "must be atomic as item of a list with x-kubernetes-list-type=set",
@@ -87,7 +87,7 @@ enum MergeRules {
         }
     }
 
-    /// Checks that every item is guaranteed to have a value for each key.
+    /// Checks that no list item can lack a key: each key must be required or have a default, and must not be nullable.
     @Findings
     private static func keyValues(_ items: Field, _ keys: Field) -> [FieldError] {
         for key in keys.texts where items["properties"].entry(key).isSet {

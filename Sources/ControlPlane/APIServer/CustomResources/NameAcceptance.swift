@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Accepts those requested names of a definition that no other definition in its group has.
+/// Accepts a definition's requested names, except those that another definition in its group already uses.
 ///
 /// The result depends only on the definition and on the accepted names of the other definitions, so
 /// two servers compute the same result.

@@ -16,7 +16,7 @@ struct ScalePaths: Sendable {
         selector = nil
     }
 
-    /// From `subresources.scale` of a definition.
+    /// Reads the paths from a definition's `subresources.scale`.
     init(_ value: Value) {
         func path(_ name: String) -> [String]? {
             value[name].string?.split(separator: ".").map(String.init)

@@ -9,8 +9,7 @@ import Kinds
 /// DefaultRules      defaults that the schema itself accepts
 /// CELRules          expressions that can be run
 /// ```
-/// Defaults are checked only if the schema is structural, expressions only if the defaults are
-/// valid.
+/// Defaults are checked only if the schema is structural. Expressions are checked only if the defaults are valid.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
 /// ValidateCustomResourceDefinitionOpenAPISchema.
@@ -26,7 +25,7 @@ enum SchemaRules {
         let support = SupportRules(schema, at: path)
         guard support.canBeStructural else {
             errors += support.errors
-            // `$schema` is the only keyword that makes a schema non-structural without an error of its own.
+            // `$schema` is the only keyword that makes a schema non-structural but causes no error itself.
             return errors.isEmpty
                 ? [.invalid(path, "", "OpenAPIV3Schema 'schema' is not supported")] : errors
         }
@@ -50,7 +49,7 @@ enum SchemaRules {
         "x-kubernetes-preserve-unknown-fields", "x-kubernetes-validations",
     ]
 
-    /// The status is extracted by name, so the root schema may use only simple keywords.
+    /// Checks that the root schema has only simple keywords, because the server extracts the `status` schema by name.
     private static func problemsWithStatus(_ schema: Value, at path: FieldPath) -> [FieldError] {
         if let type = schema["type"].string, type != "object" {
             return [

@@ -92,7 +92,7 @@ struct SchemaValidator {
         }
     }
 
-    /// Whether a floating-point number is an integer within the range that it can represent exactly.
+    /// Whether `number` is an integer in the range where floating-point numbers represent integers exactly.
     private static func isWhole(_ number: Double) -> Bool {
         number == number.rounded() && number.magnitude < 9_007_199_254_740_992
     }
@@ -153,7 +153,7 @@ struct SchemaValidator {
         }
     }
 
-    /// Whether an integer fits into the bits of its format.
+    /// Checks that an integer is within the range that its format allows.
     private mutating func checkRange(
         _ number: Double, _ schema: StructuralSchema, _ path: FieldPath
     ) {
@@ -196,7 +196,7 @@ struct SchemaValidator {
         checkUnique(items, schema, path)
     }
 
-    /// The item of the old list that has the same keys. Only lists of type `map` have keys.
+    /// Finds the item in the old list that has the same keys as the new item. Only lists of type `map` have keys.
     static func counterpart(
         of item: Value, in old: [Value]?, _ schema: StructuralSchema
     ) -> Value? {
@@ -314,7 +314,7 @@ struct SchemaValidator {
         }
     }
 
-    /// The errors of the alternative with the fewest errors. A tie goes to the first alternative.
+    /// The errors of the alternative with the fewest errors. If there is a tie, the first alternative is used.
     private static func nearest(_ results: [[FieldError]]) -> [FieldError] {
         results.min { $0.count < $1.count } ?? []
     }

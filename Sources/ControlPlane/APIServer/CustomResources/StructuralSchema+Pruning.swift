@@ -8,7 +8,7 @@ import API
 /// ```
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema/pruning.
 extension StructuralSchema {
-    /// The object without unknown fields, and their paths in the order of the object. A resource
+    /// Returns the object without its unknown fields, and the paths of those fields in their original order. A resource
     /// keeps its kind and metadata even if the schema omits them.
     func pruned(_ object: Value, isResource: Bool = true) -> (value: Value, unknown: [String]) {
         var pruner = Pruner()
@@ -22,7 +22,7 @@ private struct Pruner {
 
     private static let resourceFields: Set<String> = ["apiVersion", "kind", "metadata"]
 
-    /// Without a schema, every field is unknown.
+    /// Removes the unknown fields from `value`. If `schema` is nil, every field is unknown.
     mutating func prune(
         _ value: Value, _ schema: StructuralSchema?, at path: String, isResource: Bool = false
     ) -> Value {

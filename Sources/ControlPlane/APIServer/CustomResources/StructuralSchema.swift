@@ -27,7 +27,7 @@ final class StructuralSchema: Sendable {
     let isEmbeddedResource: Bool
     let isIntOrString: Bool
     let defaultValue: Value?
-    /// In the order of their names.
+    /// The properties, sorted by name.
     let properties: [(name: String, schema: StructuralSchema)]
     let additional: Additional?
     let items: StructuralSchema?
@@ -110,8 +110,7 @@ final class StructuralSchema: Sendable {
 }
 
 extension Value {
-    /// The value with the fields of every object sorted by name, as upstream writes data that has
-    /// no Go type.
+    /// The value with every object's fields sorted by name. Upstream writes data that has no Go type in this order.
     var sortedThroughout: Value {
         switch self {
         case .object(let object):

@@ -12,7 +12,7 @@ import Kinds
 struct StructureRules {
     private var errors: [FieldError] = []
 
-    /// A schema's position in the object, which decides what it must specify.
+    /// A schema's position in the object. The position determines which keywords the schema must have.
     private enum Level: String {
         case root = "at the root"
         case field = "for specified object fields"
@@ -125,8 +125,8 @@ struct StructureRules {
 
     // MARK: - Inside of allOf, anyOf, oneOf and not
 
-    /// The only alternatives that may specify types. They accompany `x-kubernetes-int-or-string`
-    /// for clients that do not support it.
+    /// The only alternatives that may specify types. These alternatives accompany
+    /// `x-kubernetes-int-or-string`, for the benefit of clients that do not support that extension.
     private static let intOrString: Value = [["type": "integer"], ["type": "string"]]
 
     private static func withoutIntOrString(_ schema: Field) -> Value {
@@ -139,8 +139,8 @@ struct StructureRules {
         return rest
     }
 
-    /// The keywords that are forbidden inside `allOf`, `anyOf`, `oneOf` and `not`, keyed by the
-    /// word in their error message.
+    /// The keywords that are forbidden inside `allOf`, `anyOf`, `oneOf` and `not`, grouped by the
+    /// word that their error message uses.
     private static let outside: KeyValuePairs = [
         "empty": [
             "type", "title", "description", "x-kubernetes-list-map-keys",
@@ -178,7 +178,7 @@ struct StructureRules {
         }
     }
 
-    /// Checks that each field in a root-level `allOf`, `anyOf`, `oneOf` or `not` is also declared outside it.
+    /// Checks that each field in a root-level `allOf`, `anyOf`, `oneOf` or `not` is also declared in the root schema.
     private mutating func checkCounterparts(
         of schema: Value, _ path: FieldPath, in structure: Field
     ) {

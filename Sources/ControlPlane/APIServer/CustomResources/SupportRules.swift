@@ -9,12 +9,12 @@ struct SupportRules {
     private(set) var errors: [FieldError] = []
     /// Whether a `StructuralSchema` can represent every keyword of the schema.
     private(set) var canBeStructural = true
-    /// The paths of schemas that have an error, in themselves or in a nested schema.
+    /// The paths of the schemas that contain an error, either directly or in a nested schema.
     private(set) var flawed: Set<FieldPath> = []
 
     init(_ schema: Value, at path: FieldPath) { check(schema, path, .root) }
 
-    /// A schema's position; the object's own metadata is defined by Kubernetes, not by the author.
+    /// A schema's position. The position matters because metadata is defined by Kubernetes, not by the schema's author.
     private enum Place { case root, metadata, elsewhere }
 
     private static let types = ["array", "boolean", "integer", "number", "object", "string"]
@@ -82,7 +82,7 @@ struct SupportRules {
     }
 }
 
-/// The schemas that may only restrict further: those in `not`, `allOf`, `oneOf` and `anyOf`.
+/// The subschemas in `not`, `allOf`, `oneOf` and `anyOf`, which may only add restrictions.
 enum Junctors {
     static func nested(
         in schema: Value, at path: FieldPath

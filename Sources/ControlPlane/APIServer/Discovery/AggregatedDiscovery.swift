@@ -2,7 +2,7 @@ import Digests
 import Encoding
 import API
 
-/// All groups with all their resources in one document, which saves kubectl a request per group.
+/// Builds one document that lists all groups and resources, so that kubectl does not need a request per group.
 ///
 /// Upstream: kubernetes api/apidiscovery/v2.
 enum AggregatedDiscovery {
@@ -18,7 +18,7 @@ enum AggregatedDiscovery {
     ) -> Value {
         let versions = group.versions.map { version -> Value in
             let resources = catalog.resources(in: GroupVersion(group: group.name, version: version))
-            // The server behind an APIService does not answer.
+            // A version has no resources if the server behind its APIService does not answer.
             if resources.isEmpty { return ["version": .string(version), "freshness": "Stale"] }
             return [
                 "version": .string(version), "resources": .array(resources.map(resource)),
@@ -53,8 +53,8 @@ enum AggregatedDiscovery {
         return entry
     }
 
-    /// `place` is the group and version that are reported for the resource's kind. Most
-    /// subresources share them.
+    /// Builds a subresource's entry. `place` is the group and version that the parent resource
+    /// reports for its kind. Most subresources also report `place`.
     private static func subresource(
         _ subresource: APIResource.Subresource, _ place: GroupVersion
     ) -> Value {

@@ -2,9 +2,9 @@ package import API
 
 /// Serves API discovery: the available groups, versions, resources and verbs.
 ///
-/// Everything comes from a `ResourceCatalog`, so that a custom resource appears by being added to
-/// the catalog. Two forms are served: a document per path (`/api`, `/apis`, `/apis/apps/v1`, ...),
-/// and, to clients that ask for it at `/api` and `/apis`, one aggregated document.
+/// Everything comes from a `ResourceCatalog`, so adding a custom resource to the catalog makes it discoverable. By
+/// default, each path (`/api`, `/apis`, `/apis/apps/v1`, ...) has its own document. At `/api` and `/apis`, a client can
+/// instead request one aggregated document.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/discovery and .../discovery/aggregated.
 package enum Discovery {
@@ -12,7 +12,7 @@ package enum Discovery {
     package struct Answer: Sendable {
         package var value: Value
         package var contentType: String
-        /// For `If-None-Match`; only the aggregated documents have one.
+        /// The ETag that is compared with `If-None-Match`. Only the aggregated documents have one.
         package var entityTag: String?
         package var headers: [(name: String, value: String)]
     }
@@ -89,7 +89,7 @@ package enum Discovery {
         return known
     }
 
-    /// The answers at `/api` and `/apis` without custom resources, made once for all clusters.
+    /// The responses for `/api` and `/apis` when there are no custom resources. All clusters share them.
     private static let builtIn = Dictionary(
         uniqueKeysWithValues: [true, false].map { isCore in
             let groups = ResourceCatalog.shared.groups.filter { $0.name.isEmpty == isCore }

@@ -6,7 +6,7 @@ package enum HealthChecks: String, CaseIterable, Sendable {
     case livez
     case readyz
 
-    /// Names of the checks, which are also paths below the endpoint: `etcd`.
+    /// The names of the checks, such as `etcd`. Each name is also a path below the endpoint.
     package var names: [String] {
         switch self {
         case .healthz, .livez:

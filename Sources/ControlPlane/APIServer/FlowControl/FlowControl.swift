@@ -2,8 +2,8 @@ import API
 import Encoding
 import Simulation
 
-/// Classifies requests into flows and reports them in two headers, in metrics and in the tables of
-/// `FlowControlDump`. It also finds the `SeatLimit` of a request.
+/// Classifies requests into flows, and finds each request's `SeatLimit`. The flows are reported in two response
+/// headers, in metrics and in the `FlowControlDump` tables.
 ///
 /// Differs: only the priority levels that users have made or taken over queue and reject requests. A level has one
 /// queue, and borrows seats only up to `borrowingLimitPercent`. The metrics omit waiting requests and those of components.
@@ -11,7 +11,7 @@ import Simulation
 /// Upstream: kubernetes apiserver/pkg/util/flowcontrol.
 /// Source: a recording of Kubernetes 1.36.
 final class FlowControl: Sendable {
-    /// A flow schema and the priority level that it leads to.
+    /// A flow schema and the priority level that it refers to.
     struct Flow: Hashable, Sendable {
         var schema: String
         var level: String
@@ -22,14 +22,14 @@ final class FlowControl: Sendable {
         }
     }
     private let registry: Registry
-    /// The number of requests of each flow so far.
+    /// How many requests each flow has had so far.
     private let dispatched: Confined<[Flow: Int]>
     private let rejected: Confined<[Flow: Int]>
     let seats: Seats
     /// The flow schemas in matching order; nil after a change, until they are sorted again.
     private let routes: Confined<[Route]?>
 
-    /// A flow schema, with the data that is reported for each request that it matches.
+    /// A flow schema, with the data that is reported for each matching request.
     private struct Route: Sendable {
         let schema: Value
         let flow: Flow
@@ -81,7 +81,7 @@ final class FlowControl: Sendable {
             limit: level.flatMap { SeatLimit($0, nominalSeats: Int(nominalSeats(of: $0))) })
     }
 
-    /// Nil for a request that needs no seat, such as a watch.
+    /// The seat limit for a request; nil if the request needs no seat, as with a watch.
     func limit(of context: RequestContext) -> SeatLimit? {
         guard allRoutes.contains(where: { $0.limit != nil }), !context.info.isStream,
             context.info.verb != "watch", !Peek.isActive
@@ -114,7 +114,7 @@ final class FlowControl: Sendable {
 
     // MARK: - Metrics
 
-    /// `asking` is the flow of the `/metrics` request itself, which is still running.
+    /// The flow control metrics. `asking` is the flow of the `/metrics` request itself, which is still running.
     func metrics(asking: Flow?) -> [MetricFamily] {
         let labels = ["flow_schema", "priority_level"]
         var requests = MetricFamily(

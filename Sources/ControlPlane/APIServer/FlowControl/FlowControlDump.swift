@@ -7,7 +7,7 @@ import Simulation
 /// PriorityLevelName, ActiveQueues, IsIdle, IsQuiescing, WaitingRequests, ...
 /// catch-all,         0,            true,   false,       0,               ...
 /// ```
-/// The tables show no waiting requests. The only running request that they show is the one for the table itself.
+/// The tables show no waiting requests. The only running request that they show is the request for the table itself.
 ///
 /// Upstream: kubernetes apiserver/pkg/util/flowcontrol/apf_controller_debug.go.
 struct FlowControlDump {
@@ -87,7 +87,7 @@ struct FlowControlDump {
         return [head, row]
     }
 
-    /// Columns of at least eight characters, as Go's tabwriter makes them.
+    /// Aligns the rows like Go's tabwriter, in columns that are at least eight characters wide.
     private static func table(_ rows: [[String]]) -> String {
         let widths = (rows.first ?? []).indices.map { column in
             rows.reduce(8) { max($0, $1[column].count + 2) }

@@ -10,7 +10,7 @@ struct SeatLimit: Sendable {
     /// How many requests may wait; 0 for a level that rejects at once.
     let queueLength: Int
 
-    /// Nil for an exempt level, and for one that the API server maintains.
+    /// Returns nil if the level is exempt or is maintained by the API server.
     init?(_ object: Value, nominalSeats: @autoclosure () -> Int) {
         guard let limited = object["spec"]["limited"],
             object["metadata"]["annotations"]["apf.kubernetes.io/autoupdate-spec"] != "true"
@@ -39,7 +39,7 @@ final class Seats: Sendable {
         releases = WaitQueue(simulation)
     }
 
-    /// Takes a seat, after a wait if the level has a queue. Returns false if the request is rejected.
+    /// Takes a seat, waiting for one if the level has a queue. Returns false if the request is rejected.
     func take(_ limit: SeatLimit) async -> Bool {
         if isFull(limit) {
             guard waiting.value[limit.level, default: 0] < limit.queueLength else { return false }

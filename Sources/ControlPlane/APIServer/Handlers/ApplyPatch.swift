@@ -7,7 +7,7 @@ import Kinds
 struct ApplyPatch: Sendable {
     /// The applied configuration as the client sent it, without defaults.
     private(set) var config: Value
-    /// The error about a duplicate key in the body; nil if there is none or validation ignores duplicates.
+    /// The error for a duplicate key in the body; nil if the body has no duplicates or validation ignores them.
     private let repeatedKey: String?
     private let validation: BodyDecoder.Validation
     private let warnings: WarningRecorder
@@ -17,10 +17,9 @@ struct ApplyPatch: Sendable {
     private let isForced: Bool
     private let now: String
 
-    /// `kind` is the expected kind of the body if it differs from the resource's, as for a Scale.
+    /// Pass `kind` if the body's expected kind is not the resource's kind, for example if the body is a Scale.
     ///
-    /// - Throws: 400 for a body that is not an object of the kind, 500, as upstream does, for
-    ///   fields that the schema does not have.
+    /// - Throws: 400 if the body is not an object of the kind; 500, like upstream, if it has unknown fields.
     init(
         _ context: RequestContext, _ options: RequestOptions, kind: GroupVersionKind? = nil,
         resource: ServedResource, subresource: String, now: String
@@ -53,7 +52,7 @@ struct ApplyPatch: Sendable {
         repeatedKey = validation == .ignore ? nil : Self.repeatedKey(context.request)
     }
 
-    /// The same request for another body.
+    /// A copy of this request with a different body.
     func with(_ config: Value) -> ApplyPatch {
         var patch = self
         patch.config = config
@@ -71,8 +70,7 @@ struct ApplyPatch: Sendable {
 
     /// Applies the configuration to `live` and updates `managedFields`. `live` is nil for a new object.
     ///
-    /// - Throws: 409 if other managers own fields that would change, 400 when strict validation was
-    ///   asked for and finds a key twice.
+    /// - Throws: 409 if other managers own fields that would change; 400 if strict validation finds a duplicate key.
     func apply(to live: Value?) async throws(Status) -> Value {
         let kind = resource.groupVersionKind
         var live =
@@ -104,8 +102,8 @@ struct ApplyPatch: Sendable {
         return object
     }
 
-    /// On the first apply to an object without managers, its existing fields go to a placeholder
-    /// manager, so that changing them is a conflict.
+    /// If an object has no managers when it is first applied, assigns its existing fields to a
+    /// placeholder manager. Changing one of those fields then causes a conflict.
     private func beforeFirstApply(_ live: Value) -> ManagedFields {
         let comparison = FieldComparison(
             from: resource.emptyObject, to: FieldTracking.part(of: live, resource, subresource),

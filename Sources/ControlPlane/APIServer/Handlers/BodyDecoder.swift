@@ -2,11 +2,11 @@ import API
 import Encoding
 import Kinds
 
-/// Reads the body of a request into a tree of the kind that is expected.
+/// Decodes a request body into a value tree of the expected kind.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/rest.go, apimachinery/pkg/runtime/serializer.
 struct BodyDecoder: Sendable {
-    /// What `fieldValidation` asks to do about unknown and duplicate fields.
+    /// The values of `fieldValidation`, which controls how unknown and duplicate fields are handled.
     enum Validation: String, Sendable, CaseIterable {
         case ignore = "Ignore"
         case strict = "Strict"
@@ -14,9 +14,9 @@ struct BodyDecoder: Sendable {
     }
     let kind: GroupVersionKind
     let validation: Validation
-    /// Collects the warnings about unknown and duplicate fields that do not cause a rejection.
+    /// Collects the warnings about unknown and duplicate fields if such fields are not rejected.
     let warnings: WarningRecorder
-    /// Set for a custom resource, which is read by its definition's schema.
+    /// The custom kind whose schema is used to decode the body; nil for a built-in resource.
     var custom: CustomKind?
     /// A version of the kind that is no longer served but still accepted in bodies.
     var olderVersion: String?
@@ -115,7 +115,7 @@ struct BodyDecoder: Sendable {
         return decoded.value
     }
 
-    /// Adds the kind and version from the request path, which a body may omit.
+    /// Adds the kind and version from the request path, because a body may omit them.
     private func named(_ value: Value) throws(Status) -> Value {
         var value = value
         let given = GroupVersionKind(

@@ -75,8 +75,8 @@ extension DeleteOptions {
         }
     }
 
-    /// Rejects a body that is not a `DeleteOptions`. Its group may be the object's or
-    /// `meta.k8s.io`.
+    /// Rejects a body that is not a `DeleteOptions`. The body's API group may be `meta.k8s.io` or
+    /// the group of the object being deleted.
     private static func decoded(_ body: Value) throws(Status) -> Value {
         if body.isNull { return [:] }
         guard body.object != nil else {

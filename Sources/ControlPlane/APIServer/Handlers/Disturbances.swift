@@ -1,7 +1,7 @@
 package import API
 import Simulation
 
-/// Triggers, on demand, situations that clients rarely meet on a real cluster.
+/// Triggers, on demand, situations that clients rarely encounter on a real cluster.
 package final class Disturbances: Sendable {
     /// Writes an object just before a client's write, to cause a conflict.
     package typealias Rival = @Sendable () async -> Void
@@ -25,8 +25,8 @@ package final class Disturbances: Sendable {
         registry.catalog.resource(called: word)
     }
 
-    /// Ends the watches of `resource` with 410 Gone, as if they had fallen too far behind; returns
-    /// their number.
+    /// Ends the watches of `resource` with 410 Gone, as if they had fallen too far behind. Returns the number of
+    /// watches that were ended.
     package func expireWatches(of resource: APIResource) -> Int {
         registry.store(resource.groupVersionResource)?.cache.expireWatches(
             at: registry.feed.revision) ?? 0

@@ -1,6 +1,6 @@
 import API
 
-/// `/healthz`, `/livez` and `/readyz`, each with its checks.
+/// Serves `/healthz`, `/livez` and `/readyz`, and runs their checks.
 struct Health: Sendable {
     let feed: CacheFeed
 

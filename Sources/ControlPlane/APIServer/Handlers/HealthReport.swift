@@ -12,7 +12,7 @@ package struct HealthReport: Sendable {
     package typealias Answer = (text: String, status: Int)
     /// `healthz`, `livez` or `readyz`.
     let endpoint: String
-    /// In the order in which they are shown.
+    /// The checks, in the order in which they are shown.
     let checks: [(name: String, isOK: Bool)]
 
     package init(_ endpoint: String, _ checks: [(name: String, isOK: Bool)]) {

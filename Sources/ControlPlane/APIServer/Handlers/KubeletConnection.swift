@@ -8,12 +8,12 @@ package import Simulation
 package protocol KubeletConnection: Sendable {
     /// Checks that the kubelet is reachable, before the client's connection is upgraded.
     ///
-    /// - Throws: 500 if it cannot.
+    /// - Throws: 500 if the kubelet is unreachable.
     func dial(node: String) async throws(Status)
 
     /// The log of a container, as the kubelet's `/containerLogs` serves it.
     ///
-    /// - Throws: What the kubelet answers, or 500 if it cannot be reached.
+    /// - Throws: The kubelet's error, or 500 if the kubelet is unreachable.
     func logs(node: String, _ request: ContainerLogRequest) async throws(Status) -> any ByteSource
 
     /// Starts a command in a container.
@@ -22,7 +22,7 @@ package protocol KubeletConnection: Sendable {
     /// Attaches to the streams of a container's main process; `command` is empty.
     func attach(node: String, _ request: ContainerExecRequest) async throws(Status) -> RemoteSession
 
-    /// The ports of a pod, through the node's kubelet.
+    /// Gives access to a pod's ports through the node's kubelet.
     func ports(node: String, namespace: String, pod: String) -> any PodPorts
 
     /// Forwards a request to a server in the cluster's network, and returns its response.
@@ -40,7 +40,7 @@ package struct ProxyBackend: Hashable, Sendable {
     package var port: Int
     /// The client certificate that the API server presents to that server.
     package var identity: Identity = .none
-    /// How its certificate is verified; nil to skip verification.
+    /// How the server's certificate is verified; nil to skip verification.
     package var verification: Verification?
 
     package enum Identity: Sendable {
@@ -77,7 +77,7 @@ package struct ContainerLogRequest: Sendable {
     package var tailLines: Int?
     package var limitBytes: Int?
     package var sinceSeconds: Int?
-    /// RFC 3339.
+    /// A timestamp in RFC 3339 format.
     package var sinceTime: String?
 
     package init(namespace: String, pod: String, container: String) {
@@ -97,7 +97,7 @@ package struct ContainerExecRequest: Sendable {
     package var stdout = false
     package var stderr = false
     package var tty = false
-    /// The caller's own terminal when it is inside this process.
+    /// The caller's terminal, if the caller runs inside this process.
     package var terminal: (any Terminal)?
 
     package init(namespace: String, pod: String, container: String, command: [String]) {
@@ -108,11 +108,11 @@ package struct ContainerExecRequest: Sendable {
     }
 }
 
-/// A failed connection to a kubelet, with the error text for each of the three kinds of request.
+/// A failed connection to a kubelet. It provides the error text for each of the three kinds of request.
 package struct UnreachableKubelet: Error {
     /// The kubelet's `ADDRESS:PORT`, or `NODE:PORT` if the node's address is unknown.
     private let host: String
-    /// Go's words: `dial tcp 192.168.2.205:10250: connect: connection refused`.
+    /// Go's error text, such as `dial tcp 192.168.2.205:10250: connect: connection refused`.
     private let failure: String
 
     package init(host: String, failure: String) {
@@ -141,7 +141,7 @@ package struct UnreachableKubelet: Error {
         return .plainInternal("Get \(url(path, query)): \(failure)")
     }
 
-    /// `verb` is `exec` or `attach`.
+    /// The error for a request that could not be sent. `verb` is `exec` or `attach`.
     package func asking(_ verb: String, _ request: ContainerExecRequest) -> Status {
         var query = request.command.map { ("command", $0) }
         if request.stderr { query.append(("error", "1")) }
@@ -159,7 +159,7 @@ package struct UnreachableKubelet: Error {
     }
 }
 
-/// For servers without nodes: nothing can be reached.
+/// A connection that reaches nothing, for servers without nodes.
 package struct NoKubelets: KubeletConnection {
     package init() {}
 

@@ -14,7 +14,7 @@ struct Negotiation: Sendable {
         case metadata(version: String)
         case metadataList(version: String)
 
-        /// Whether this form can be sent as protobuf. `ofObject` is true if the object itself can.
+        /// Whether this form can be sent as protobuf. `ofObject` is true if the object itself has a protobuf encoding.
         func hasProtobuf(ofObject: Bool) -> Bool {
             switch self {
             case .object: ofObject
@@ -30,11 +30,11 @@ struct Negotiation: Sendable {
     private static let streams = [MediaType.json, MediaType.protobuf].map { $0 + ";stream=watch" }
     static let json = Negotiation(encoding: .json, representation: .object, isPretty: false)
 
-    /// `isWhole`: the response has no Table or metadata-only form. Without `hasProtobuf` (custom
-    /// resources), only metadata can be sent as protobuf. `isRouted`: the request must first pass
-    /// `route`, where watchable resources also offer stream types.
+    /// Set `isWhole` if the response has no Table or metadata-only form. If `hasProtobuf` is false, as for
+    /// custom resources, only metadata can be sent as protobuf. If `isRouted` is true, the request must first
+    /// pass the `route` check. For a watchable resource, that check also allows stream types.
     ///
-    /// - Throws: 406 if none of what the client accepts can be made, 400 for bad table options.
+    /// - Throws: 406 if the server cannot produce any accepted type; 400 for invalid table options.
     init(
         _ request: APIRequest, isWhole: Bool = false, hasProtobuf: Bool = true,
         isRouted: Bool = true, hasStreams: Bool = false
@@ -83,8 +83,8 @@ struct Negotiation: Sendable {
         self.isPretty = isPretty
     }
 
-    /// The format for an error: what the client accepts, or indented JSON if it accepts no suitable
-    /// type.
+    /// The format for an error response. It is a type that the client accepts, or else indented
+    /// JSON.
     static func forError(_ request: APIRequest) -> Negotiation {
         (try? Negotiation(request, isWhole: true, isRouted: false))
             ?? Negotiation(encoding: .json, representation: .object, isPretty: true)
@@ -164,7 +164,7 @@ struct Negotiation: Sendable {
         }
     }
 
-    /// The parts of `Accept`, the most wanted first.
+    /// Parses the clauses of `Accept`, and returns the most preferred one first.
     private static func clauses(_ accept: String) -> [Clause] {
         let clauses = accept.parts(between: ",", omittingEmpty: true).map(Clause.init)
         let ranks = clauses.map(\.rank)

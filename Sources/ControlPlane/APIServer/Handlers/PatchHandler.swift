@@ -65,7 +65,7 @@ struct PatchHandler: Sendable {
             negotiation: target.negotiation)
     }
 
-    /// The patch in a request's body, and the paths of the members that a merge patch has twice.
+    /// Parses the patch in a request's body. Also returns the paths of any duplicate fields in a merge patch.
     ///
     /// - Throws: 415 for an unsupported patch type, 400 for a malformed patch.
     static func patch(_ request: APIRequest) throws(Status) -> (Patch, duplicates: [String]) {
@@ -96,7 +96,7 @@ struct PatchHandler: Sendable {
     }
 
     /// - Throws: 415 for a patch type that custom resources do not support. A strategic merge patch
-    ///   needs a Go type, which they lack.
+    ///   needs a Go type, and custom resources have none.
     private static func refuseForeign(_ request: APIRequest) throws(Status) {
         let known = [MediaType.jsonPatch, MediaType.mergePatch, MediaType.applyPatch]
         guard !known.contains(request.bodyType) else { return }
@@ -131,7 +131,7 @@ struct PatchHandler: Sendable {
 }
 
 extension BodyDecoder {
-    /// Like `canonical`, but with the error messages for a patched object, which quote `shown`.
+    /// Like `canonical`, but for a patched object. The error messages quote the text `shown`.
     func canonicalPatched(
         _ value: Value, of old: Value, shown: @autoclosure () -> String? = nil,
         duplicates: [String] = [], isTree: Bool = false
@@ -177,13 +177,13 @@ extension BodyDecoder {
 extension Patch {
     fileprivate var isStrategic: Bool { if case .strategic = self { true } else { false } }
 
-    /// The text that an error quotes: the patch if it is strategic, otherwise the patched object.
+    /// The text to quote in an error: the patch itself if it is a strategic merge patch, otherwise the patched object.
     fileprivate func shown(in patched: Value, of old: Value) -> String {
         if case .strategic(let body) = self { return GoText.plain(.object(body)) }
         return JSONWriter.text(Self.sorted(patched, unlike: old, isRoot: true))
     }
 
-    /// Sorts the fields of each object that the patch changed by name. Unchanged objects keep their order.
+    /// Sorts fields by name in each object that the patch changed. Unchanged objects keep their order.
     private static func sorted(_ new: Value, unlike old: Value?, isRoot: Bool = false) -> Value {
         guard isRoot || new != old, let object = new.object else { return new }
         return .object(

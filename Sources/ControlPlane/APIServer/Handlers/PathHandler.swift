@@ -105,7 +105,7 @@ struct PathHandler: Sendable {
             || steps.count > 2 && ResourceCatalog.shared.group(named: steps[1]) != nil
     }
 
-    /// If `isPretty` is nil, the JSON is one line without a final newline.
+    /// Builds a JSON response. If `isPretty` is nil, the body is one line without a final newline.
     private func json(_ value: Value, isPretty: Bool?) -> APIResponse {
         var response = writer.text("")
         response.headers["X-Content-Type-Options"] = nil
@@ -128,7 +128,7 @@ struct PathHandler: Sendable {
         return writer.text("404 page not found\n", status: 404)
     }
 
-    /// Source: a recording of Kubernetes 1.36; the build fields are ours.
+    /// Source: a recording of Kubernetes 1.36; the build fields are specific to Kubarium.
     static let version: Value = [
         "major": "1", "minor": "36", "emulationMajor": "1", "emulationMinor": "36",
         "minCompatibilityMajor": "1", "minCompatibilityMinor": "35",

@@ -10,8 +10,8 @@ struct Representer: Sendable {
     let includeObject: String
     let simulation: Simulation
 
-    /// - Throws: 406 if the client asks for single-object metadata of a list, or for list metadata
-    ///   of a single object.
+    /// - Throws: 406 if the client requests `PartialObjectMetadata` for a list, or `PartialObjectMetadataList` for a
+    ///   single object.
     func check(isList: Bool) throws(Status) {
         var type: String { "*\(GoStruct.package(of: resource.resource.group)).\(resource.kind)" }
         switch representation {
@@ -98,14 +98,14 @@ struct Representer: Sendable {
                 version: version))
     }
 
-    /// The table definition for `items`. All kinds share one definition for their Scale.
+    /// The table definition for `items`. Scale objects use the same definition for every scaled kind.
     private func definition(of items: [Value]) -> TableDefinition {
         if items.first["kind"].string == "Scale" { return WorkloadRows.scale }
         return resource.custom?.columns.table
             ?? TableDefinitions.definition(for: resource.groupResource)
     }
 
-    /// Custom resources are written with all members in the order of their names.
+    /// Sorts the fields of a custom resource by name for output.
     private static func shown(_ value: Value, _ resource: ServedResource) -> Value {
         resource.custom == nil ? value : value.sortedThroughout
     }

@@ -18,7 +18,7 @@ extension RequestInfo {
 ///        user            decision          (inside the registry's verbs)
 /// ```
 package struct RequestContext: Sendable {
-    /// A class, so that copying the context does not copy each field of the request.
+    /// This is a class, so that copying the context does not copy each field of the request.
     private final class Received: Sendable {
         let request: APIRequest
         let info: RequestInfo
@@ -34,7 +34,7 @@ package struct RequestContext: Sendable {
     package var info: RequestInfo { _read { yield fixed.info } }
     package let received: SimulatedInstant
     package var user = UserInfo.anonymous
-    /// The authenticated user, if `user` is impersonated.
+    /// The authenticated user who is impersonating `user`; nil without impersonation.
     var impersonator: UserInfo?
     var decision: AccessDecision?
     /// Whether flow control has rejected the request.
@@ -65,7 +65,7 @@ package struct RequestContext: Sendable {
 
     package var userAgent: String { request.headers["User-Agent"] ?? "" }
 
-    /// The user agent up to its first blank: `kubectl/v1.36.4`.
+    /// The user agent up to its first space, such as `kubectl/v1.36.4`.
     package var agentName: String { String(Substring(userAgent.utf8.prefix { $0 != 0x20 })) }
 
     /// The client's name in `managedFields`: the `fieldManager` parameter, or else the user agent

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// The options of a write, from its query (and for a delete from its body).
+/// The options of a write request. They are read from the query. A delete may give them in its body instead.
 struct RequestOptions: Sendable {
     var isDryRun = false
     var validation = BodyDecoder.Validation.warn
@@ -10,7 +10,7 @@ struct RequestOptions: Sendable {
     /// `{"fieldManager":"kubectl"}`.
     var operationOptions: Value = [:]
 
-    /// `kind` is `CreateOptions`, `UpdateOptions` or `PatchOptions`, for the error texts.
+    /// Parses the options. `kind` is used in error messages: `CreateOptions`, `UpdateOptions` or `PatchOptions`.
     ///
     /// - Throws: 422 for an unsupported value.
     init(_ request: APIRequest, kind: String) throws(Status) {
@@ -40,7 +40,7 @@ struct RequestOptions: Sendable {
         }
     }
 
-    /// What is wrong with `fieldManager` and `force`.
+    /// Validates `fieldManager` and `force`.
     ///
     /// Upstream: kubernetes apimachinery/pkg/apis/meta/v1/validation/validation.go.
     private static func managerProblems(_ request: APIRequest, isPatch: Bool) -> FieldErrorList {

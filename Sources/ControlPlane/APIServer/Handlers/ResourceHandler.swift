@@ -23,7 +23,7 @@ final class ResourceHandler: Sendable {
         self.reviews = reviews
     }
 
-    /// One request for objects of a stored resource, with what the verbs need.
+    /// A request for a stored resource's objects, with the data that the verb handlers need.
     struct Target: Sendable {
         var resource: ServedResource
         var store: ResourceStore
@@ -97,7 +97,7 @@ final class ResourceHandler: Sendable {
         }
         let hasNamespace = !info.namespace.isEmpty && info.resource != "namespaces"
         if resource.isNamespaced {
-            // Only lists may be asked for across namespaces.
+            // Only a list request may span all namespaces.
             guard hasNamespace || info.parts.count == 1 && resource.verbs.contains("list") else {
                 throw .noSuchResource
             }
@@ -118,7 +118,7 @@ final class ResourceHandler: Sendable {
         context.warnings.add([warning])
     }
 
-    /// The subresources whose body is the whole object. The kind's strategy decides which fields they change.
+    /// The subresources whose body is the whole object. The kind's strategy decides which fields a request may change.
     private static let wholeObjects = ["status", "approval", "ephemeralcontainers", "resize"]
 
     private func checkMethod(
@@ -198,7 +198,7 @@ final class ResourceHandler: Sendable {
         var options = try ListOptions(
             context.request, resource: target.resource, isWatch: true)
         options.client = "\(context.user.username) (\(context.agentName))"
-        // The deprecated form `/api/v1/watch/namespaces/default/pods/web`.
+        // This handles the deprecated form `/api/v1/watch/namespaces/default/pods/web`.
         if !target.name.isEmpty {
             options.fields.requirements +=
                 FieldSelector(
@@ -324,7 +324,7 @@ func writeOptions(_ context: RequestContext, _ options: RequestOptions?) -> Writ
     return write
 }
 
-/// Checks that the user may also create, for an update of an object that does not exist.
+/// Checks that the user has `create` permission when an update would create the object.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/create.go withAuthorization.
 func mayCreate(

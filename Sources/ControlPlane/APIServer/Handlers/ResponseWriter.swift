@@ -9,7 +9,7 @@ struct ResponseWriter: Sendable {
     let simulation: Simulation
     let random: RandomStream
 
-    /// An object, a list or a Status.
+    /// Writes an object, a list or a Status as the response.
     func object(
         _ value: Value, status: Int = 200, negotiation: Negotiation
     ) -> APIResponse {

@@ -2,7 +2,7 @@ import API
 import Encoding
 
 extension FieldSet {
-    /// The fields that `value` sets, which a manager owns after applying it.
+    /// The fields that `value` sets. A manager that applies `value` owns these fields.
     ///
     /// ```yaml
     /// spec: {replicas: 2, template: {spec: {containers: [{name: c, image: nginx}]}}}
@@ -29,7 +29,7 @@ extension FieldSet {
         let named = zip(shape.itemNames(items), items).compactMap { name, item in
             name.map { ($0, item) }
         }
-        // Sorted by name, so that each field can simply be appended.
+        // Sort by name, so that each field can simply be appended.
         for (name, item) in named.sorted(by: { $0.0.precedesByBytes($1.0) }) {
             var fields = FieldSet(of: item, shape.item)
             fields.isMember = true
@@ -37,7 +37,7 @@ extension FieldSet {
         }
     }
 
-    /// The set plus the parent structs of its fields. For example, `spec.replicas` adds `spec`.
+    /// Returns this set with each field's parent structs added. For example, `spec` is added for `spec.replicas`.
     ///
     /// Upstream: sigs.k8s.io/structured-merge-diff fieldpath/set.go EnsureNamedFieldsAreMembers.
     func withStructs(_ shape: MergeShape) -> FieldSet {
@@ -56,7 +56,7 @@ extension FieldSet {
 }
 
 extension MergeShape {
-    /// Whether even an empty value has an owner.
+    /// Whether a value of this shape is replaced as a whole. Such a value has an owner even if it is empty.
     fileprivate var isReplacedWhole: Bool {
         switch self {
         case .scalar, .whole, .list(.position, _), .untyped: true

@@ -5,7 +5,7 @@ import Encoding
 ///
 /// Upstream: sigs.k8s.io/structured-merge-diff typed/validate.go.
 struct AppliedObjectCheck {
-    /// `.spec.replicas: expected numeric (int or float), got string`, in the order of the object.
+    /// The errors in field order, such as `.spec.replicas: expected numeric (int or float), got string`.
     private(set) var problems: [String] = []
 
     init(_ object: Value, _ shape: MergeShape) { check(object, shape, at: "", depth: 0) }

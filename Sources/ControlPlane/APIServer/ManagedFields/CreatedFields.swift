@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Remembers the `managedFields` of the last few new objects of one resource.
+/// Caches the `managedFields` of a resource's most recently created objects.
 ///
 /// The creator owns every field that is set, regardless of its value. So objects that differ only
 /// in string values, such as Events or the pods of a ReplicaSet, have the same set of managed fields.
@@ -10,7 +10,7 @@ struct CreatedFields {
     private static let capacity = 4
     private var recent: [(object: Value, manager: String, entry: Value?)] = []
 
-    /// The same as `FieldTracking.record` without an old object.
+    /// Has the same effect as `FieldTracking.record` for a new object.
     mutating func record(
         _ object: inout Value, options: WriteOptions, resource: ServedResource, now: String
     ) {
@@ -33,7 +33,8 @@ struct CreatedFields {
         recent.append((sent, manager, object["metadata"]["managedFields"].array?.first))
     }
 
-    /// Lists must be equal, because `managedFields` contain the keys of their items.
+    /// Whether both values are sure to get the same `managedFields`. Lists must be equal, because `managedFields`
+    /// contain the keys of their items.
     private static func areAlike(_ left: Value, _ right: Value) -> Bool {
         if left.isIdentical(to: right) { return true }
         switch (left, right) {
@@ -47,7 +48,7 @@ struct CreatedFields {
         }
     }
 
-    /// Whether `text` is the zero value of a string or a quantity, which may have no manager.
+    /// Whether `text` is the zero value of a string or a quantity. A field with such a value may have no manager.
     private static func isZero(_ text: String) -> Bool {
         text.isEmpty || text.hasSameBytes(as: "0")
     }

@@ -3,14 +3,14 @@ import Encoding
 
 /// What differs between two versions of an object, as sets of fields.
 ///
-/// Lists are compared item by item where the schema gives them keys, as a whole where it does not.
+/// Lists are compared item by item where the schema gives them keys, and as a whole otherwise.
 ///
 /// Upstream: sigs.k8s.io/structured-merge-diff typed/compare.go.
 struct FieldComparison {
     /// Fields that are new or have another value.
     private(set) var changed = FieldSet()
     private(set) var removed = FieldSet()
-    /// Whether a list item has none of the keys that identify the items of its list.
+    /// Whether some list item sets none of the key fields that would identify it.
     private(set) var hasNamelessItem = false
 
     var isSame: Bool { changed.isEmpty && removed.isEmpty }
@@ -45,7 +45,7 @@ struct FieldComparison {
 
     private typealias Difference = (changed: FieldSet, removed: FieldSet)
 
-    /// What differs inside two containers of one shape.
+    /// Computes the differences between two containers that have the same shape.
     private mutating func compare(
         _ old: Value?, _ new: Value, _ shape: MergeShape, depth: Int
     ) -> Difference {
@@ -73,7 +73,7 @@ struct FieldComparison {
     ) -> Difference {
         var difference: Difference = (FieldSet(), FieldSet())
         if shape.arePaired(old, new) {
-            // The items line up, as a pod's conditions do, so only changed items need their names computed.
+            // The items kept their positions (typical for pod conditions), so compute names only for changed items.
             for (past, item) in zip(old, new) where past != item {
                 guard case let name?? = shape.itemNames([item]).first else { continue }
                 compare(name, past, item, shape.item, false, &difference, depth)
@@ -100,7 +100,7 @@ struct FieldComparison {
         _ difference: inout Difference, _ depth: Int
     ) {
         if old == new { return }
-        // A field that is always serialized already existed with its zero value.
+        // If a field is always serialized, it already existed with its zero value, so this is not a change.
         if old == nil, isWritten, new == "" || new == 0 || new == false { return }
         // An empty list differs from null.
         let isNewList = old == .null && new == []

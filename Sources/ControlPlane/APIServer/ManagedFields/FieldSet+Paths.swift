@@ -19,7 +19,7 @@ extension FieldSet {
         for place in places { place.set.collect(into: &result, prefix: place.path) }
     }
 
-    /// One step: `f:spec` is `.spec`, `k:{"name":"web"}` is `[name="web"]`, `v:"a"` is `[="a"]`.
+    /// Formats one path step: `f:spec` as `.spec`, `k:{"name":"web"}` as `[name="web"]`, and `v:"a"` as `[="a"]`.
     static func text(of name: String) -> String {
         let rest = String(name.dropFirst(2))
         if name.hasPrefix("f:") { return "." + rest }

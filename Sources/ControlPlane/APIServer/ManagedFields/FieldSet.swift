@@ -13,8 +13,7 @@ import Encoding
 struct FieldSet: Sendable, Equatable {
     /// Whether the field at this node is itself a member of the set.
     var isMember = false
-    /// Sorted by name, as in `fieldsV1`. Every write merges sets, and sorted lists can be merged in
-    /// one pass.
+    /// The children are sorted by name, as in `fieldsV1`. Every write merges sets, and sorted lists merge in one pass.
     private(set) var children: [Child] = []
 
     struct Child: Sendable, Equatable {
@@ -98,7 +97,7 @@ struct FieldSet: Sendable, Equatable {
         }
     }
 
-    /// Changes the children that `other` has, too, and then removes the empty ones in one pass.
+    /// Changes each child that also exists in `other`, and then removes the empty children in one pass.
     private mutating func shrinkChildren(
         by other: FieldSet, _ shrink: (inout FieldSet, FieldSet) -> Void
     ) {
@@ -115,7 +114,7 @@ struct FieldSet: Sendable, Equatable {
         var result = FieldSet(isMember: isMember && other.isMember)
         for child in children {
             guard let common = other[child.name]?.intersection(child.set) else { continue }
-            // Already in order, so that this only appends.
+            // The children are already sorted, so this assignment only appends.
             if !common.isEmpty { result[child.name] = common }
         }
         return result
@@ -129,7 +128,7 @@ struct FieldSet: Sendable, Equatable {
 
     // MARK: - On the wire
 
-    /// Reads `fieldsV1`; the value itself stands for the object's root.
+    /// Parses a `fieldsV1` value. The top level of `value` represents the object's root.
     init(_ value: Value) {
         let members = value.object?.searchable ?? Object()
         isMember = members.isEmpty
@@ -146,14 +145,14 @@ struct FieldSet: Sendable, Equatable {
         return set
     }
 
-    /// Whether the `fieldsV1` value `written` has something at or below a member of this set.
+    /// Whether the `fieldsV1` value `written` contains any member of this set, or any descendant of such a member.
     func mayOverlap(_ written: Value) -> Bool {
         children.contains { child in
             written[child.name].map { child.set.isMember || child.set.mayOverlap($0) } ?? false
         }
     }
 
-    /// Whether the `fieldsV1` value `written` has every field below the root of this set.
+    /// Whether `written`, a `fieldsV1` value, contains every member of this set apart from the root.
     func isSubset(of written: Value) -> Bool {
         children.allSatisfy { child in
             guard let part = written[child.name] else { return false }

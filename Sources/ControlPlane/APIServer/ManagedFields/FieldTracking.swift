@@ -8,7 +8,7 @@ import API
 ///                                                 curl:           data.n
 /// ```
 /// A writer becomes the manager of what it changes, and the previous manager loses those fields.
-/// Server-side apply has rules of its own (`ServerSideApply`).
+/// Server-side apply follows different rules (`ServerSideApply`).
 ///
 /// An object that was created without any ownable field has no managers until its first apply.
 ///
@@ -59,9 +59,9 @@ enum FieldTracking {
         object["metadata"]["managedFields"] = fields.value
     }
 
-    /// What an update changes in the other API versions that the object's managers have used.
+    /// Computes the changes that an update makes, as seen in each other API version that the object's managers use.
     ///
-    /// As upstream, a failed conversion does not fail the update.
+    /// As in upstream, a failed conversion does not fail the update.
     static func changesInOtherVersions(
         _ object: Value, old: Value, options: WriteOptions, resource: ServedResource,
         subresource: String

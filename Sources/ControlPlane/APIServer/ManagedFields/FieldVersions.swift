@@ -8,18 +8,17 @@ import Kinds
 ///   a         tea.example/v1   spec.cups      the webhook converts `cups` to `size`,
 ///   b         tea.example/v2   spec.size      so a change of `size` conflicts with "a"
 /// ```
-/// An entry of `managedFields` names its fields in the version that its manager has used. To find
-/// out what a write takes from that manager, the server converts the old and the new object to
-/// that version, and compares them there.
+/// An entry of `managedFields` names its fields in the version that its manager used. To find the fields that this
+/// manager loses in a write, the server converts the old and the new object to that version, and compares them there.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/internal/versionconverter.go.
 struct FieldVersions: Sendable {
     /// The shape of each other version, by `apiVersion`. Empty if the versions differ only in name.
     private(set) var shapes: [String: MergeShape] = [:]
-    /// Nil for a built-in kind.
+    /// The conversion webhook; nil for a built-in kind.
     private var webhook: ConversionWebhook?
 
-    /// No other versions.
+    /// Describes a resource that has no other versions.
     init() {}
 
     init(besides kind: GroupVersionKind) {
@@ -29,7 +28,7 @@ struct FieldVersions: Sendable {
         }
     }
 
-    /// For a custom resource. A version that is no longer served can still have managers.
+    /// Collects a custom resource's other versions. Unserved versions are included, because managers may use them.
     init(besides kind: CustomKind, of definition: CustomDefinition, webhook: ConversionWebhook) {
         self.webhook = webhook
         for version in definition.versions {
@@ -52,7 +51,7 @@ struct FieldVersions: Sendable {
         return try await webhook.convert([object], to: version)[0]
     }
 
-    /// Compares `part` of two objects in each other version that one of `managers` has used.
+    /// Compares `part` of the old and the new object in each other API version that is used by one of `managers`.
     ///
     /// - Returns: The comparisons by `apiVersion`.
     /// - Throws: 500 if the webhook fails.

@@ -6,7 +6,7 @@ import API
 /// lastappliedupdater.go.
 enum LastApplied {
     static let annotation = "kubectl.kubernetes.io/last-applied-configuration"
-    /// Only the default manager name of kubectl can take over fields from client-side apply.
+    /// kubectl's default manager name. Only this manager can take over fields from client-side apply.
     static let manager = "kubectl"
 
     /// The fields that still have the value recorded in the annotation. kubectl may change them

@@ -9,14 +9,14 @@ import API
 ///                                                                         a: spec.replicas
 ///                                       scaled to 0                       a: spec.template
 /// ```
-/// Upstream tracks the fields of the Scale, and copies the result to the object. The Scale has a
-/// different API version than the object. So a manager that updates both gets two entries, but a
-/// manager that applies gets one, because its version is ignored. A Scale with 0 replicas omits the
+/// Upstream tracks the fields of the Scale, and copies the result to the object. The Scale has a different API version
+/// than the object. A manager that updates both the object and its Scale therefore gets two entries. A manager that
+/// applies both gets one entry, because the version of an Apply entry is ignored. A Scale with 0 replicas omits the
 /// field. If no manager owns the replica count, the writer gets no entry.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/scalehandler.go.
 extension ManagedFields {
-    /// `writer` is nil if the replica count does not change. `path` is the path of the count in the object.
+    /// Updates the owner of the replica count, which is at `path`. `writer` is nil if the count does not change.
     mutating func scale(by writer: Entry?, _ path: [String], to count: Int) {
         let replicas = path.reversed().reduce(FieldSet.leaf) { inner, name in
             var outer = FieldSet()

@@ -8,7 +8,7 @@ import Encoding
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/internal/managedfields.go.
 struct ManagedFields: Equatable {
-    /// The maximum number of Update entries. The oldest ones are merged to stay within it.
+    /// The maximum number of Update entries. The oldest are merged to stay within this limit.
     /// Upstream: capmanagers.go.
     static let updatersMax = 10
 
@@ -28,10 +28,9 @@ struct ManagedFields: Equatable {
 
     var isEmpty: Bool { entries.isEmpty }
 
-    /// The entries that a write starts from: those that the client sent, or else those of the live object.
+    /// The initial entries for a write. They come from the request or, if it sets none, from the live object.
     ///
-    /// A list of one empty entry is how clients ask to have it cleared. Through a subresource the
-    /// list cannot be set at all.
+    /// A client clears the list by sending one empty entry. A write to a subresource cannot set the list.
     static func beforeChange(_ sent: Value?, live: Value?, isSubresource: Bool) -> ManagedFields {
         let present = ManagedFields(live) ?? ManagedFields()
         if isSubresource || sent == live { return present }
@@ -50,13 +49,13 @@ struct ManagedFields: Equatable {
         return entries.remove(at: place)
     }
 
-    /// Joins the oldest updaters into one entry for each version when there are too many.
+    /// If there are too many Update entries, merges the oldest ones into one entry per API version.
     mutating func capUpdaters() {
         guard entries.count > Self.updatersMax else { return }
         let updaters = entries.enumerated().filter { !$0.element.isApply }
         let excess = updaters.count - Self.updatersMax
         guard excess > 0 else { return }
-        // One more, because the joined entry counts too.
+        // Take one extra entry, because the merged entry also counts toward the limit.
         let oldest = updaters.sorted { $0.element.precedes($1.element) }.prefix(excess + 1)
         entries = entries.enumerated()
             .filter { place, _ in !oldest.contains { $0.offset == place } }.map(\.element)
@@ -87,7 +86,7 @@ struct ManagedFields: Equatable {
         var subresource: String
         /// The entry's original value in the object; nil after the entry has been changed.
         private var source: Value?
-        /// `fieldsV1`. Most updates change no manager's fields, so it is parsed only when asked for.
+        /// The unparsed `fieldsV1`. It is parsed only on demand, because most updates change no manager's fields.
         private var writtenFields: Value
 
         var fields: FieldSet {
@@ -112,7 +111,7 @@ struct ManagedFields: Equatable {
             writtenFields = fields.value
         }
 
-        /// Creates the entry for the current write by `manager` to an object of `resource`.
+        /// Creates the entry that records the current write by `manager`. `resource` is the resource being written.
         init(
             _ manager: String, _ operation: String, _ resource: ServedResource,
             subresource: String, now: String, _ fields: FieldSet
@@ -140,7 +139,7 @@ struct ManagedFields: Equatable {
 
         var isEmpty: Bool { writtenFields.object?.allSatisfy { $0.name == "." } ?? true }
 
-        /// Removes the `changed` fields, and the `removed` fields with their descendants, from this manager.
+        /// Takes two sets of fields from this manager: `changed`, and `removed` together with its descendants.
         mutating func lose(changed: FieldSet, removed: FieldSet) {
             guard changed.mayOverlap(writtenFields) || removed.mayOverlap(writtenFields) else {
                 return
@@ -173,7 +172,7 @@ struct ManagedFields: Equatable {
             apiVersion.utf8.lastIndex(of: UInt8(ascii: "/")).map { apiVersion[..<$0] } ?? ""
         }
 
-        /// For Apply entries, the API version is not part of the manager's identity.
+        /// Whether both entries have the same manager. For Apply entries, the API version is ignored.
         func isSameManager(as other: Entry) -> Bool {
             (manager, operation, subresource) == (other.manager, other.operation, other.subresource)
                 && (isApply || apiVersion == other.apiVersion)
@@ -187,7 +186,7 @@ struct ManagedFields: Equatable {
                 < (other.operation, other.time, other.manager, other.apiVersion, other.subresource)
         }
 
-        /// The manager in messages: `"kubectl" with subresource "scale" using apps/v1`.
+        /// Describes the manager in messages, as in `"kubectl" with subresource "scale" using apps/v1`.
         var text: String {
             var text = GoText.quoted(manager)
             if !subresource.isEmpty { text += " with subresource \(GoText.quoted(subresource))" }

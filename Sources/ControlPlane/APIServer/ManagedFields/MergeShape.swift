@@ -33,11 +33,11 @@ package indirect enum MergeShape: Sendable {
     }
 }
 
-/// One member of an object, as its schema has it.
+/// The schema of one member of an object.
 package struct MergeMember: Sendable {
     package var shape: MergeShape
-    /// Whether this is a field of a struct, not an entry of a map. Owning it does not imply owning
-    /// the struct.
+    /// Whether this member is a struct field rather than a map entry. A manager that owns the field does not
+    /// automatically own the struct.
     package var isNamed: Bool
     /// Whether upstream always serializes this field, so that it never counts as newly added.
     package var isAlwaysWritten: Bool
@@ -49,7 +49,7 @@ package struct MergeMember: Sendable {
     }
 }
 
-/// The fields of an object, for merging: of a built-in type, or of a custom resource's schema.
+/// Describes an object's fields for merging. The fields come from a built-in type or from a custom resource's schema.
 package protocol MergeType: Sendable {
     /// The field called `name`; nil if the schema does not declare it.
     func member(named name: String) -> MergeMember?
@@ -59,7 +59,7 @@ package protocol MergeType: Sendable {
 }
 
 extension MergeShape {
-    /// Whether the parts of `value` have separate owners. Otherwise it is owned and replaced as a whole.
+    /// Whether the parts of `value` have separate owners. If not, the value is owned and replaced as a whole.
     func isContainer(_ value: Value) -> Bool {
         switch self {
         case .scalar, .whole, .list(.position, _): false
@@ -68,7 +68,7 @@ extension MergeShape {
         }
     }
 
-    /// The member called `name` of an object of this shape; nil if it is not declared.
+    /// The schema of the member `name` in an object of this shape; nil if the member is not declared.
     func member(_ name: String) -> MergeMember? {
         switch self {
         case .object(let type): type.member(named: name)
@@ -94,13 +94,13 @@ extension MergeShape {
 }
 
 extension MergeShape {
-    /// The `fieldsV1` name of each list item, in order; nil for an item that has none of its keys.
+    /// The `fieldsV1` name of each list item, in order; nil for an item that sets no key field.
     func itemNames(_ items: [Value]) -> [String?] {
         guard case .list(let identity, let item) = self else { return [] }
         return items.map { Self.name(of: $0, identity, item) }
     }
 
-    /// Whether two short lists have items with the same names at each position, each name once.
+    /// Whether two short lists have the same item names in the same order, without duplicates.
     func arePaired(_ left: [Value], _ right: [Value]) -> Bool {
         guard case .list(.keys(let keys), _) = self, keys.count == 1 else { return false }
         return left.pairsUp(with: right, by: keys[0])
@@ -123,7 +123,7 @@ extension MergeShape {
         }
     }
 
-    /// The default value for a key field that an object of this shape omits.
+    /// The default value of a list key field, used when an object of this shape omits the field.
     func keyDefault(_ name: String) -> Value? {
         switch self {
         case .object(let type): type.keyDefault(name)

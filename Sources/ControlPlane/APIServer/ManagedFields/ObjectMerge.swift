@@ -23,8 +23,8 @@ enum ObjectMerge {
 
 /// Merges lists whose items have names.
 ///
-/// The order is that of the applied list; an item that is only in the live list stays in front of
-/// the item that followed it.
+/// The result has the order of the applied list. An item that is only in the live list stays in
+/// front of its original successor.
 ///
 /// ```
 ///   live a b c d      applied d x a       merged b c d x a

@@ -4,12 +4,12 @@ import API
 /// A built-in type, as `Schema` describes it.
 final class SchemaMergeType: MergeType {
     private let name: String
-    /// Read on first use: a cluster needs few of the types, and some contain themselves.
+    /// The fields are read on first use, because a cluster needs few of the types and some types are recursive.
     private let found = AtomicLazyReference<Fields>()
 
     private final class Fields: Sendable {
         let type: TypeSchema
-        /// In the order of the type's fields.
+        /// The members, in the order of the type's fields.
         let members: [MergeMember]
 
         init(_ type: TypeSchema) {
@@ -23,7 +23,7 @@ final class SchemaMergeType: MergeType {
     private static let all = Dictionary(
         uniqueKeysWithValues: Schema.shared.names.map { ($0, SchemaMergeType($0)) })
 
-    /// The shape of objects of the type with this unique name.
+    /// The shape of a built-in type, given the type's unique name.
     static func shape(named name: String) -> MergeShape {
         all[name].map { .object($0) } ?? .untyped
     }
@@ -52,8 +52,8 @@ final class SchemaMergeType: MergeType {
         )
     }
 
-    /// The default of a list key in upstream's schema. For a field that is always serialized, it is
-    /// the zero value.
+    /// The default of a list key in upstream's schema. A field that is always serialized defaults
+    /// to its zero value.
     func keyDefault(_ name: String) -> Value? {
         guard let type = fields?.type else { return nil }
         switch (type.name, name) {

@@ -20,13 +20,13 @@ import API
 struct ServerSideApply {
     let shape: MergeShape
     var versions = FieldVersions()
-    /// The part of an object that this request may write. The rest is merged too and reset later,
-    /// but has no owner and causes no conflicts.
+    /// Extracts the part of an object that this request may write. The other fields are also merged, but are reset
+    /// later. They get no owner and cause no conflicts.
     var part: (Value) -> Value = { $0 }
 
     struct Outcome {
         var object: Value
-        /// The managers after the others have lost the fields of `conflict`.
+        /// The updated `managedFields`, in which the other managers have lost the fields in `conflict`.
         var fields: ManagedFields
         /// The conflicts. If there are any, only a forced request may store the object.
         var conflict: ApplyConflict
@@ -34,7 +34,7 @@ struct ServerSideApply {
         var hasChanged: Bool
     }
 
-    /// Applies `config` to `live`. `manager` says who applies and when; its fields do not matter.
+    /// Applies `config` to `live`. `manager` gives the writer and the time; its field set is ignored.
     ///
     /// - Throws: 500 if a conversion webhook fails.
     func apply(
@@ -52,7 +52,7 @@ struct ServerSideApply {
                 object, of: manager.apiVersion, last: last, owners: [applier] + fields.entries)
         }
         let comparison = FieldComparison(from: part(live), to: part(object), shape: shape)
-        // A different name or resourceVersion has no manager, but must still count as a change.
+        // The name and the resourceVersion have no manager, but a difference in either must still count as a change.
         let hasChanged =
             object["metadata"] != live["metadata"]
             || !FieldComparison(from: live, to: object, shape: shape).isSame
@@ -82,7 +82,7 @@ struct ServerSideApply {
         if let last, last == own { last } else { own }
     }
 
-    /// Removes the fields of `last` that none of `owners` has. `merged` is in the version `applied`.
+    /// Removes each field in `last` that no entry in `owners` owns. `applied` is the API version of `merged`.
     private func pruned(
         _ merged: Value, of applied: String, last: ManagedFields.Entry,
         owners: [ManagedFields.Entry]
@@ -97,8 +97,8 @@ struct ServerSideApply {
         // 1. Remove all fields that this manager applied last time.
         var rest = whole.removing(lastFields, lastShape)
         var restVersion = lastVersion
-        // 2. Add back the fields that have an owner. The version of the last apply comes first, so
-        //    that a webhook gets the most complete object.
+        // 2. Add back the fields that have an owner. Start with the API version of the last apply,
+        //    so that a conversion webhook gets the most complete object.
         let others = Set(owners.map(version)).subtracting([lastVersion]).sorted()
         for next in [lastVersion] + others {
             let shape = versions.shapes[next] ?? shape
@@ -129,7 +129,7 @@ struct ServerSideApply {
             .subtracting(FieldSet(of: rest, shape).withStructs(shape))
     }
 
-    /// Takes changed and removed fields away from `others`, and returns the changed ones.
+    /// Removes changed and deleted fields from the managers in `others`. Returns the changed fields as conflicts.
     private func takeChanges(
         from others: inout ManagedFields, _ comparison: (ManagedFields.Entry) -> FieldComparison
     ) -> ApplyConflict {
@@ -147,7 +147,7 @@ struct ServerSideApply {
     }
 }
 
-/// Applied fields that other managers own with a different value.
+/// The applied fields that another manager owns and has set to a different value.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/internal/conflict.go.
 struct ApplyConflict {
@@ -167,7 +167,7 @@ struct ApplyConflict {
         return result
     }
 
-    /// 409 with a cause for each field.
+    /// The 409 error, which has one cause for each conflicting field.
     var status: Status {
         let parts = parts.sorted { $0.manager < $1.manager }
         let causes = parts.flatMap { part in

@@ -42,7 +42,7 @@ final class ServerMetrics: Sendable {
         "dry_run", "group", "resource", "scope", "subresource", "verb", "version",
     ]
     private static let storageLabels = ["group", "operation", "resource"]
-    /// Unit: seconds, like all bucket bounds in this type.
+    /// The bucket bounds in seconds. All other bounds in this type are also in seconds.
     private static let latencyBounds = [
         0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20,
         30, 45, 60,
@@ -92,7 +92,7 @@ final class ServerMetrics: Sendable {
         }
     }
 
-    /// Counts once now, and again for each skipped pass of the routine that made the request.
+    /// Applies `change` now. If a `Routine` made the request, applies `change` again for each skipped pass.
     private func count(_ change: @escaping @Sendable (inout State, _ times: Int) -> Void) {
         if Peek.isActive { return }
         change(&state.value, 1)
@@ -114,7 +114,7 @@ final class ServerMetrics: Sendable {
         _ question: WebhookMetrics.Question, _ outcome: WebhookMetrics.Outcome,
         since instant: SimulatedInstant
     ) {
-        // A webhook may count its calls, or answer differently next time.
+        // Do not skip passes that call a webhook: it may count its calls, or answer differently next time.
         Routine.pass?.preventSkipping()
         state.value.webhooks.count(question, outcome, seconds: seconds(since: instant))
     }

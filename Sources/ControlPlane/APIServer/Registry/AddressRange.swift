@@ -14,14 +14,14 @@ struct AddressRange: Hashable, Sendable {
     private var network: UInt32 { block.base.bits }
     private var size: UInt32 { UInt32(block.count) }
 
-    /// The first address. In the cluster's first range, it belongs to the `kubernetes` Service.
+    /// The first address. In the cluster's first range, this address belongs to the `kubernetes` Service.
     var first: String { block[1].description }
 
     func contains(_ address: UInt32) -> Bool { address > network && address < network + size - 1 }
 
     /// The offset at which the dynamically allocated part of the range begins.
     ///
-    /// Upstream: ipallocator `calculateRangeOffset`: a sixteenth, at least 16 and at most 256.
+    /// Upstream: ipallocator `calculateRangeOffset`: a sixteenth of the range, but at least 16 and at most 256.
     private var offset: UInt32 { size < 16 ? 0 : min(256, max(16, size / 16)) }
 
     /// An unallocated address; nil if the range is full.

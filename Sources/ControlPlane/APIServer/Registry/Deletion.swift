@@ -48,7 +48,7 @@ enum Deletion {
         return .marked
     }
 
-    /// Marks an object that only waits for its finalizers.
+    /// Marks an object as deleted if only its finalizers delay its removal.
     static func markAsDeleting(_ object: inout Value, now: SimulatedInstant) {
         let metadata = object["metadata"]
         raiseGeneration(&object)
@@ -59,9 +59,9 @@ enum Deletion {
         }
     }
 
-    /// The finalizers after a request with this propagation policy.
+    /// The finalizers that the object has after a delete request with this propagation policy.
     ///
-    /// If the request has no policy, the existing finalizers decide, or else the kind's default.
+    /// If the request has no policy, the existing finalizers determine it. Failing that, the kind's default applies.
     static func finalizers(
         _ present: [String], _ propagation: DeleteOptions.Propagation?, orphansByDefault: Bool
     ) -> [String] {
@@ -79,7 +79,7 @@ enum Deletion {
         return Set(finalizers) == Set(present) ? present : finalizers
     }
 
-    /// Whether an update leaves a deleted object with neither finalizers nor a grace period.
+    /// Whether an object that is being deleted has no finalizers and no grace period left after an update.
     static func isFinished(_ object: Value, old: Value, strategy: any Strategy) -> Bool {
         let metadata = object["metadata"]
         guard metadata["deletionTimestamp"].string != nil,

@@ -5,9 +5,9 @@ import Kinds
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/rest.go dedupOwnerReferences.
 enum DuplicateOwners {
-    /// Removes all but the first of equal references, and warns if there were duplicates.
+    /// Removes duplicate references, keeping the first of each, and warns if there were any.
     ///
-    /// `when` says at which step they were found: ` after mutating admission happens`.
+    /// `when` names the step that found the duplicates, as in ` after mutating admission happens`.
     static func remove(
         from object: inout Value, when: String = "", warning warnings: WarningRecorder?
     ) {

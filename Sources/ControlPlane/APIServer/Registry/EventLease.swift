@@ -2,18 +2,18 @@ import API
 import Etcd
 import Simulation
 
-/// The lease that events are written under.
+/// Provides the etcd lease that Events are attached to.
 ///
-/// Events of the same minute share one lease, so that the server does not request a lease for each
-/// event. A lease therefore lives one minute longer than the time to live of an event.
+/// Events written in the same minute share one lease, so that the server does not request a lease for each event. A
+/// lease therefore lives one minute longer than the time to live of an event.
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/etcd3/lease_manager.go.
 final class EventLease: Sendable {
     private struct Current {
         var id: Int64
-        /// Unit: minutes since 1970.
+        /// The minute that the lease is for, counted from 1970.
         var minute: Int64
-        /// How many events were written under it.
+        /// How many Events have been attached to the lease.
         var uses = 0
     }
     private static let reuseSeconds: Int64 = 60

@@ -1,7 +1,7 @@
 import Encoding
 import API
 
-/// The query of a list or a watch, read and checked.
+/// The parsed and validated query of a list or watch request.
 ///
 /// Upstream: kubernetes apimachinery/pkg/apis/meta/internalversion/validation.
 struct ListOptions: Sendable {
@@ -18,7 +18,7 @@ struct ListOptions: Sendable {
     var continueToken: ContinueToken?
     var allowWatchBookmarks = false
     var sendInitialEvents: Bool?
-    /// Unit: seconds; nil for no timeout.
+    /// The timeout in seconds; nil for no timeout.
     var timeoutSeconds: Int?
     /// The watching client, for traces.
     var client = ""
@@ -131,7 +131,7 @@ struct ListOptions: Sendable {
         return number
     }
 
-    /// A flag of a query: anything but `false` and `0` is true, as upstream reads it.
+    /// Parses a boolean query parameter. As in upstream, every value except `false` and `0` is true.
     static func flag(_ text: String?) throws(Status) -> Bool? {
         guard let text else { return nil }
         return !["false", "0"].contains(text.lowercased())

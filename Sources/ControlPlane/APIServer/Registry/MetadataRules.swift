@@ -6,9 +6,9 @@ import Kinds
 /// Upstream: kubernetes apimachinery/pkg/api/validation/objectmeta.go.
 enum MetadataRules {
     private static let metadata = FieldPath("metadata")
-    /// Unit: bytes, of all annotations together. Source: `TotalAnnotationSizeLimitB`.
+    /// The maximum total size of an object's annotations, in bytes. Source: `TotalAnnotationSizeLimitB`.
     private static let annotationBytesMax = 256 * 1024
-    /// Unit: bytes. Source: `FieldManagerMaxLength`.
+    /// The maximum length of a field manager's name, in bytes. Source: `FieldManagerMaxLength`.
     static let managerBytesMax = 128
 
     static func problems(
@@ -91,7 +91,7 @@ enum MetadataRules {
         return errors
     }
 
-    /// Upstream's error has the path of the whole map, and shows the invalid key or value.
+    /// Validates labels. As in upstream, each error has the path of the whole map and shows the invalid key or value.
     static func labelProblems(_ labels: Value?, _ path: FieldPath) -> FieldErrorList {
         var errors: FieldErrorList = []
         for (key, value) in (labels.object ?? Object()).sorted {
@@ -120,7 +120,7 @@ enum MetadataRules {
         return errors
     }
 
-    /// Upstream does not say which of the owners is wrong.
+    /// Validates owner references. As in upstream, the errors do not say which reference is invalid.
     private static func ownerProblems(
         _ owners: [OwnerReference], _ path: FieldPath
     ) -> FieldErrorList {
@@ -150,7 +150,7 @@ enum MetadataRules {
         return errors
     }
 
-    /// - Throws: 400 if an object names another namespace than the path.
+    /// - Throws: 400 if an object and the request path name different namespaces.
     static func requireNamespace(_ named: String, is path: String) throws(Status) {
         guard named.isEmpty || named == path else {
             throw .badRequest(

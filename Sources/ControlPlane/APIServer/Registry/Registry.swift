@@ -6,8 +6,8 @@ package import Simulation
 
 /// Every resource that is served, each with its store.
 ///
-/// The server's own parts (admission plugins, authorizers, reconcilers) read and write through it
-/// too, without the request pipeline.
+/// The server's own components (admission plugins, authorizers, reconcilers) also read and write
+/// through the registry, bypassing the request pipeline.
 package final class Registry: Sendable {
     package let simulation: Simulation
     let feed: CacheFeed
@@ -25,7 +25,7 @@ package final class Registry: Sendable {
         var builtIn = ResourceCatalog.shared
         /// The resources that this server serves itself.
         var ownCatalog = ResourceCatalog.shared
-        /// The group versions that extension API servers serve.
+        /// The group versions that are served by extension API servers.
         var remoteVersions: [GroupVersion] = []
         var remoteResources: [APIResource] = []
         /// The OpenAPI documents of extension API servers, keyed by the path after `/openapi/v3/`.
@@ -57,7 +57,7 @@ package final class Registry: Sendable {
         admission = AdmissionChain(simulation)
     }
 
-    /// Serves `resource` from now on, with `strategy` for its rules.
+    /// Starts serving `resource`, with the rules in `strategy`.
     package func add(_ resource: ServedResource, strategy: any Strategy) {
         state.value.served[resource.resource] = resource
         state.value.groupVersions.insert(resource.resource.groupVersion)
@@ -109,7 +109,7 @@ package final class Registry: Sendable {
     /// Increases whenever `catalog` changes, so that derived data can be invalidated.
     var catalogGeneration: Int { state.value.catalogGeneration }
 
-    /// Sets the built-in resources that the catalog lists. Order: before anything is served.
+    /// Sets the built-in resources that the catalog lists. Call it before the server handles any request.
     func setBuiltIn(_ catalog: ResourceCatalog) {
         state.value.builtIn = catalog
         state.value.ownCatalog = catalog
@@ -132,8 +132,8 @@ package final class Registry: Sendable {
 
     var remoteDocuments: [String: Value] { state.value.remoteDocuments }
 
-    /// Sets what extension API servers serve, for discovery, and their OpenAPI documents. For an
-    /// unavailable server, only the group and version are known.
+    /// Sets the resources and OpenAPI documents of extension API servers, for discovery. For an unavailable server,
+    /// only the group and version are known.
     func setRemote(
         _ versions: [GroupVersion], _ resources: [APIResource], documents: [String: Value]
     ) {
@@ -187,7 +187,8 @@ package final class Registry: Sendable {
             || serves(group: place.group) && ResourceCatalog.shared.group(named: place.group) != nil
     }
 
-    /// Whether a request for a custom resource fits a definition and its scope; true for others.
+    /// Whether the requested custom resource has a definition, and the request fits that
+    /// definition's scope. Always true for a built-in API group, even if the resource is unknown.
     ///
     /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/customresource_handler.go ServeHTTP.
     func isDefined(_ info: RequestInfo) -> Bool {
@@ -196,11 +197,11 @@ package final class Registry: Sendable {
         }
         if resource.custom == nil { return true }
         if !resource.isNamespaced { return info.namespace.isEmpty }
-        // Only lists may be asked for across namespaces.
+        // Only a list or a watch may span all namespaces.
         return !info.namespace.isEmpty || ["list", "watch"].contains(info.verb)
     }
 
-    /// The other versions and groups that serve the objects of `resource`, in their order.
+    /// The resources that serve the same objects as `resource` under another version or group, in order.
     ///
     /// Upstream: kubernetes apiserver/pkg/endpoints/runtime equivalent_registry.go.
     func equivalents(of resource: GroupVersionResource) -> [ServedResource] {
@@ -279,7 +280,7 @@ package final class Registry: Sendable {
         }
     }
 
-    /// Like `ensure`, but an object that exists gets the top-level `fields` of `object`.
+    /// Like `ensure`, but if the object exists, its top-level `fields` are set to those of `object`.
     func ensure(_ object: Value, keeping fields: [String]) async throws(Status) {
         guard let resource = resource(of: object), let store = store(resource) else { return }
         let metadata = ObjectMeta(object["metadata"] ?? [:])
@@ -296,7 +297,7 @@ package final class Registry: Sendable {
         }
     }
 
-    /// Calls `observe` with each object of `resource` that is created or gets another `spec`.
+    /// Calls `observe` whenever an object of `resource` is created or its `spec` changes.
     package func onNewSpec(
         of resource: GroupVersionResource, _ observe: @escaping @Sendable (Value) -> Void
     ) {
@@ -306,7 +307,7 @@ package final class Registry: Sendable {
         }
     }
 
-    /// Like `onNewSpec`, but for all custom resources. Order: call this before the server runs.
+    /// Like `onNewSpec`, but for all custom resources. Call it before the server runs.
     package func onNewCustomSpec(_ observe: @escaping @Sendable (Value) -> Void) {
         state.value.customObserver = observe
     }

@@ -5,8 +5,8 @@ import Simulation
 extension ResourceStore {
     /// Stores a new object.
     ///
-    /// `object` is decoded and in the served version. Order: defaults, names and uid, mutating
-    /// admission, the kind's preparation, validation, validating admission, storage.
+    /// `object` is decoded and in the served version. The steps are: defaulting, setting the name and uid, mutating
+    /// admission, the kind's preparation, validation, validating admission, and storage.
     ///
     /// - Throws: 409 AlreadyExists, 422 Invalid, or an admission plugin's rejection.
     func create(
@@ -91,7 +91,7 @@ extension ResourceStore {
         return object
     }
 
-    /// The fields of a new object's metadata that the server decides.
+    /// Sets the metadata fields that the server controls in a new object.
     ///
     /// Upstream: kubernetes apiserver/pkg/registry/rest/meta.go FillObjectMetaSystemFields.
     private func giveSystemFields(_ object: inout Value) {

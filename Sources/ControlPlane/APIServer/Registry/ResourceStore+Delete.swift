@@ -3,8 +3,8 @@ import Kinds
 import Simulation
 
 extension ResourceStore {
-    /// The response to a delete: the object if it still exists or its kind returns deleted objects,
-    /// otherwise a success Status.
+    /// The response to a delete. The response is normally a success Status. It is the object
+    /// instead if the object still exists or if the kind returns deleted objects.
     enum DeleteResult: Sendable {
         case object(Value)
         case success(Status.Details)
@@ -44,7 +44,7 @@ extension ResourceStore {
         throw modified(name)
     }
 
-    /// One attempt; nil if the object has changed meanwhile.
+    /// Makes one attempt to delete. Returns nil if the object has changed since it was read.
     private func tryDelete(
         _ current: Current, key: String, name: String, options: DeleteOptions, user: UserInfo
     ) async throws(Status) -> DeleteResult? {
@@ -106,7 +106,7 @@ extension ResourceStore {
     private func checkPreconditions(
         _ object: Value, _ options: DeleteOptions, name: String
     ) throws(Status) {
-        // These error messages name the kind, although most others name the resource.
+        // These error messages show the kind, although most other messages show the resource.
         let kind = GroupResource(group: resource.resource.group, resource: resource.kind)
         let uid = object["metadata"]["uid"].string ?? ""
         if let wanted = options.preconditionUID, wanted != uid {

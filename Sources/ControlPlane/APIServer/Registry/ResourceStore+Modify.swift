@@ -2,12 +2,12 @@ import API
 import Simulation
 
 extension ResourceStore {
-    /// Applies `change` to a part of an object that has its own rules, such as a binding or
+    /// Applies `change` to an object, for updates that have their own rules, such as binding a pod or changing
     /// finalizers. Skips the kind's validation, and retries after a conflict.
     ///
-    /// With a `subresource`, the writer that `options` name becomes the manager of what changes.
+    /// If `subresource` is set, the field manager in `options` becomes the owner of the changed fields.
     ///
-    /// - Throws: 404, any error of `change`, and 409 if it sets an older resourceVersion.
+    /// - Throws: 404, any error of `change`, and 409 if `change` sets an older resourceVersion.
     func modify(
         namespace: String, name: String, options: WriteOptions, subresource: String? = nil,
         _ change: @Sendable (Value) async throws(Status) -> Value

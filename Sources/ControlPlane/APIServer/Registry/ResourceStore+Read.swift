@@ -33,7 +33,7 @@ extension ResourceStore {
             return try await page(selection, options: options, token: token, namespace: namespace)
         }
         let version = try ListVersion.parse(options.resourceVersion)
-        // With `limit` and without `resourceVersionMatch`, the version must match exactly.
+        // If the request sets `limit` but not `resourceVersionMatch`, the version must match exactly.
         if options.match == .exact || options.match == nil && options.limit > 0 && version > 0 {
             return try await exact(selection, options: options, at: version)
         }
@@ -132,7 +132,7 @@ extension ResourceStore {
     ) async throws(Status) -> ListResult {
         let start = selection.keyPrefix + token.start
         if token.revision < 0 {
-            // This token came with a 410 error, so continue the list at the current revision.
+            // The server sent this token in a 410 error, so continue the list at the current revision.
             try await feed.waitUntilFresh()
             return try await cut(
                 cache.entries(prefix: selection.keyPrefix, from: start), selection,
@@ -149,7 +149,7 @@ extension ResourceStore {
             continueRevision: token.revision)
     }
 
-    /// The first `limit` selected entries, and a token for the others.
+    /// Returns the first `limit` selected entries, and a continue token for the rest.
     private func cut(
         _ entries: ArraySlice<CachedObjects.Entry>, _ selection: ListSelection, limit: Int,
         revision: Int64, continueRevision: Int64
@@ -257,7 +257,7 @@ enum ListVersion {
         return version
     }
 
-    /// - Throws: 500 if the text is not a number, as all requests except lists do.
+    /// - Throws: 500 if the text is not a number. All requests except lists use 500 for this error.
     static func parseAlone(_ text: String) throws(Status) -> Int64 {
         if text.isEmpty { return 0 }
         guard let version = number(text) else { throw .plainInternal(problem(text)) }

@@ -2,8 +2,8 @@ import API
 import Simulation
 
 extension ResourceStore {
-    /// Writes part of an object's status by server-side apply, for API server controllers that
-    /// share a status with others: `manager` owns the fields in `status`, the rest is kept.
+    /// Writes part of an object's status by server-side apply. `manager` owns the fields in `status`, and all other
+    /// fields are kept. The API server's controllers use this when they share a status with other writers.
     ///
     /// - Throws: 404.
     func apply(

@@ -44,7 +44,7 @@ extension ResourceStore {
                 && stored["apiVersion"].string != resource.storageVersion.description)
     }
 
-    /// The object at `key` as the cache has it, else as etcd has it.
+    /// Reads the object at `key` from the cache, or from etcd if the cache lacks it.
     func readCached(_ key: String) async throws(Status) -> Current? {
         if !feed.encryption.covers(resource), let entry = cache.entry(for: key) {
             return try await current(entry.object, revision: entry.revision, mayBeStale: true)
@@ -90,7 +90,7 @@ extension ResourceStore {
             return try await put(object, key: key, revision: revision, operation)
         } catch { throw Status(error) }
         guard response.succeeded else { return nil }
-        // The leases of a real etcd expire by the wall clock, and others may watch its keys.
+        // A real etcd expires leases by the wall clock, and other clients may watch its keys, so record a change.
         if store.isShared { simulation.noteChange() }
         return StoredObject.served(served, revision: response.revision)
     }
@@ -106,7 +106,7 @@ extension ResourceStore {
         return response.succeeded ? response.revision : nil
     }
 
-    /// Records a write in the cluster's history, and in the request's trace with its watchers.
+    /// Records a write in the cluster's history. Also adds the write and the notified watchers to the request's trace.
     ///
     /// `object` is what was written; nil if the key was removed at `revision`.
     func note(

@@ -4,14 +4,14 @@ import Kinds
 import Simulation
 
 extension ResourceStore {
-    /// Computes the updated object from the current one, and is called again after a conflict;
-    /// `nil` stands for an object that does not exist yet.
+    /// Computes the updated object from the current one. It is called again after a conflict. The
+    /// argument is nil if the object does not exist yet.
     typealias Change = @Sendable (Value?) async throws(Status) -> Value
 
     /// Replaces the object `name` with the result of `change`.
     ///
-    /// For PATCH and the server's own writes, a concurrent write only causes a retry, unless
-    /// `change` itself gives an older resourceVersion.
+    /// For PATCH and the server's own writes, a concurrent write causes a retry. It causes a
+    /// conflict only if `change` itself sets an older resourceVersion.
     ///
     /// - Throws: 404, 409 Conflict, 422 Invalid, or an admission plugin's rejection.
     func update(
@@ -27,7 +27,7 @@ extension ResourceStore {
                     current, key: key, namespace: namespace, name: name, subresource: subresource,
                     options: options, change)
             } catch {
-                // The cached object may be stale, so a failure is final only after a read from etcd.
+                // The cached object may be stale, so report a failure only if the object was read from etcd.
                 guard current?.mayBeStale == true else { throw error }
                 current = try await read(key)
                 continue
@@ -38,7 +38,7 @@ extension ResourceStore {
         throw modified(name)
     }
 
-    /// One attempt; nil if the object has changed meanwhile.
+    /// Makes one attempt to update. Returns nil if the object has changed since it was read.
     private func tryUpdate(
         _ current: Current?, key: String, namespace: String, name: String, subresource: String,
         options: WriteOptions, _ change: Change
@@ -146,8 +146,8 @@ extension ResourceStore {
 
     // MARK: - The steps
 
-    /// Checks an object that a PUT or an apply would create. It must have the name in the path, and
-    /// no uid, which would refer to a deleted object.
+    /// Checks an object that a PUT or an apply would create. Its name must match the path. It must not have a uid,
+    /// because a uid would refer to a deleted object.
     private func checkNew(
         _ object: Value, namespace: String, name: String
     ) throws(Status) {
@@ -180,7 +180,7 @@ extension ResourceStore {
         }
     }
 
-    /// The optimistic lock: an object that names a version may only replace that version.
+    /// Implements optimistic locking: if the new object has a resourceVersion, it must equal the stored one.
     private func checkVersion(
         _ object: Value, current: Current, name: String, trace: RequestTrace?
     ) throws(Status) {
@@ -220,8 +220,8 @@ extension ResourceStore {
 
     /// Copies the fields that an update cannot change from the old object.
     ///
-    /// An update of the object keeps the old status. An update of the status keeps everything
-    /// except the status and the metadata that the kind allows it to change.
+    /// An update of the object keeps the old status. A status update may change only the status and
+    /// those metadata fields that the kind permits.
     private func carryOver(_ object: inout Value, old: Value, subresource: String) {
         var metadata = object["metadata"] ?? .object(Object())
         let before = old["metadata"]

@@ -9,7 +9,7 @@ import Simulation
 /// `+Create`, `+Update`, `+Delete`; `+Storage` talks to etcd.
 ///
 /// **Invariants**
-/// 1. An object is written only if it has not changed since it was read (compare of modRevision).
+/// 1. An object is written only if it has not changed since it was read (etcd compares its modRevision).
 /// 2. A write that would change nothing is not carried out.
 /// 3. etcd holds objects in the storage version without resourceVersion; callers receive and pass
 ///    them in the version that `resource` serves.
@@ -56,7 +56,7 @@ final class ResourceStore: Sendable {
     struct Current: Sendable {
         var object: Value
         var revision: Int64
-        /// Whether it comes from the cache and may therefore be old.
+        /// Whether the object comes from the cache and may therefore be stale.
         var mayBeStale: Bool
         /// Whether the object is stored in a version that is no longer the storage version.
         var isOutdated = false

@@ -2,7 +2,7 @@ package import API
 import Encoding
 import Kinds
 
-/// One resource as it is served: what discovery says of it, and where its objects are kept.
+/// A served resource: its discovery information and where its objects are stored.
 ///
 /// A class, because every request passes it on several times, and a struct would be copied.
 package final class ServedResource: Sendable {
@@ -14,7 +14,7 @@ package final class ServedResource: Sendable {
     package let subresources: [String: ServedSubresource]
     /// Whether `status` is one of the subresources.
     package let hasStatus: Bool
-    /// The version in which objects are stored; other versions are converted on each read and write.
+    /// The version in which objects are stored. A read or write in another version converts the object.
     package let storageVersion: GroupVersion
     /// The prefix of every object's key, such as `/registry/pods/`. It ends in a slash.
     package let keyPrefix: String
@@ -28,9 +28,9 @@ package final class ServedResource: Sendable {
     let mergeShape: MergeShape
     /// The compiled definition of a custom resource; nil for a built-in resource.
     let custom: CustomKind?
-    /// Converts between the versions of a custom resource; nil where they differ in name only.
+    /// Converts between the versions of a custom resource; nil if the versions differ only in name.
     let conversionWebhook: ConversionWebhook?
-    /// The other API versions, in which managers may know the fields by different names.
+    /// The resource's other API versions. A manager that uses one of them may have different names for the same fields.
     let fieldVersions: FieldVersions
 
     init(
@@ -80,7 +80,7 @@ package final class ServedResource: Sendable {
 
 /// A subresource: `pods/log`, `deployments/scale`.
 package struct ServedSubresource: Sendable {
-    /// The kind of its body: `autoscaling/v1, Kind=Scale` of `deployments/scale`.
+    /// The kind of the subresource's body, such as `autoscaling/v1, Kind=Scale` for `deployments/scale`.
     package var kind: GroupVersionKind
     package var verbs: [String]
 

@@ -20,7 +20,7 @@ enum ServedResources {
         }
     }
 
-    /// Definitions are validated with the machinery of custom resources, which is part of this server.
+    /// The strategy for definitions is chosen here, because it needs this server's code for custom resources.
     static func strategy(for resource: GroupVersionResource) -> any Strategy {
         resource.group == "apiextensions.k8s.io"
             ? DefinitionStrategy() : BuiltInKinds.strategy(for: resource)

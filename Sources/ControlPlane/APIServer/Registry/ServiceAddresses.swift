@@ -9,8 +9,8 @@ import Simulation
 ///   10.96.0.0/12   first part (dynamic last)   rest: chosen at random
 ///   30000-32767    first 86 (dynamic last)     rest: chosen at random
 /// ```
-/// As upstream, the lower part of a range is reserved for Services that request a specific value,
-/// and used only when the rest is full. The allocated values are read from the Services.
+/// As in upstream, the lower part of a range is reserved for Services that request a specific value. Other Services get
+/// a value from that part only when the upper part is full. The allocated values are read from the Services.
 ///
 /// Upstream: kubernetes pkg/registry/core/service/ipallocator, portallocator.
 struct ServiceAddresses: Sendable {
@@ -25,7 +25,7 @@ struct ServiceAddresses: Sendable {
 
     // MARK: - Giving
 
-    /// Whether an address or a node port belongs to something other than the service at hand.
+    /// Tells whether an address or a node port is in use by anything other than the current Service.
     struct Taken {
         var hasAddress: (UInt32) -> Bool
         var hasPort: (Int) -> Bool

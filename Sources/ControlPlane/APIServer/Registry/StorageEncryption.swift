@@ -116,12 +116,12 @@ package struct StorageEncryption: Sendable {
         ).flatMap { StoredObject.value(of: BytesPayload($0)) }
     }
 
-    /// Whether the record was not written with the current key, so that even a no-op update must rewrite it.
+    /// Whether the record was written without the current key. If so, even a no-op update must rewrite the record.
     func isStale(_ record: KeyValue, _ resource: ServedResource) -> Bool {
         transformers(of: resource)?.first?.wrote(record.value.bytes) == false
     }
 
-    /// Why `value(of:_:)` has returned nil.
+    /// Explains why `value(of:_:)` returned nil.
     func problem(with record: KeyValue, _ resource: ServedResource) -> String {
         let bytes = record.value.bytes
         guard let transformers = transformers(of: resource) else {

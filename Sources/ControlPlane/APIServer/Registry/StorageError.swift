@@ -2,7 +2,7 @@ import API
 import Etcd
 
 extension Status {
-    /// What a client sees when the store behind the API server fails.
+    /// Converts an etcd error to the error that the client sees.
     ///
     /// Upstream: kubernetes apiserver/pkg/storage/errors, apiserver/pkg/endpoints/handlers/responsewriters/status.go.
     init(_ error: EtcdError) {

@@ -2,8 +2,8 @@ package import API
 import Encoding
 package import Etcd
 
-/// An object as etcd keeps it: the tree, without resourceVersion, encoded only when somebody asks
-/// for bytes (a disk, or `etcdctl get`).
+/// An object as etcd stores it: a value tree without a resourceVersion. It is encoded only when a disk or `etcdctl get`
+/// needs its bytes.
 final class StoredObject: StoredPayload {
     let value: Value
     /// The size in bytes. It is exact near etcd's request limit, and otherwise an upper bound. It
@@ -16,8 +16,8 @@ final class StoredObject: StoredPayload {
         byteCount = bound < Self.exactFrom ? bound : Self.encoded(value).count
     }
 
-    /// Protobuf in upstream's envelope; JSON for a kind that has no protobuf schema, as custom
-    /// resources are stored.
+    /// The object as protobuf in upstream's envelope. A kind without a protobuf schema, such as a custom resource, is
+    /// encoded as JSON.
     package var bytes: [UInt8] { Self.encoded(value) }
 
     private static func encoded(_ value: Value) -> [UInt8] {
@@ -27,7 +27,7 @@ final class StoredObject: StoredPayload {
         return JSONWriter.compact(value)
     }
 
-    /// Unit: bytes; half of what etcd accepts in one request.
+    /// `byteCount` is exact if the estimate reaches this many bytes, which is half of etcd's request limit.
     private static let exactFrom = 750_000
 
     /// The tree in `payload`, decoded if it comes from a disk; nil if the payload is not an object.
@@ -78,7 +78,7 @@ extension APIServerProcess {
 private let namesBeforeVersion = ["name", "generateName", "namespace", "selfLink", "uid"]
 
 extension Value? {
-    /// Metadata with this version, at the place where upstream writes it: after the uid.
+    /// The metadata with its resourceVersion set. Like upstream, this places the field after the uid.
     fileprivate func settingResourceVersion(_ version: String) -> Value? {
         let metadata = self.object ?? Object()
         if metadata["resourceVersion"] != nil {

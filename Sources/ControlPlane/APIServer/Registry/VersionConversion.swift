@@ -1,7 +1,7 @@
 import API
 import Kinds
 
-/// Turns objects of the stored version into the served one and back.
+/// Converts objects from the stored version to the served version and back.
 ///
 /// Nearly every kind is stored in its served version, or in a version that differs only in name.
 /// The exceptions are Events of `events.k8s.io/v1`, autoscalers of `autoscaling/v1`, and custom
@@ -61,7 +61,7 @@ struct VersionConversion: Sendable {
     }
 
     /// Converts a served object for storage, and back again for the response. The round trip can
-    /// change it: a webhook may edit it, and `autoscaling/v1` moves `v2`-only fields into
+    /// change the object: a webhook may edit it, and `autoscaling/v1` moves `v2`-only fields into
     /// annotations.
     func written(_ object: Value) async throws(Status) -> (stored: Value, served: Value) {
         let stored = try await stored(object)

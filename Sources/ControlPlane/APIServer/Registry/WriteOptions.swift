@@ -45,7 +45,7 @@ package struct DeleteOptions: Sendable {
         case background = "Background"
         case orphan = "Orphan"
     }
-    /// Unit: seconds; nil to use the kind's default.
+    /// The grace period; nil to use the kind's default.
     package var gracePeriodSeconds: Int?
     package var propagation: Propagation?
     /// Whether the client sent the deprecated `orphanDependents: false`. The response is then 202

@@ -8,7 +8,7 @@ import PKI
 ///
 /// Upstream: kubernetes pkg/controlplane/controller/clusterauthenticationtrust.
 enum AuthenticationInfo {
-    /// Nil for a server that has no front proxy.
+    /// Builds the ConfigMap; nil if the server has no front proxy.
     static func configMap(_ configuration: APIServerProcess.Configuration) -> Value? {
         if configuration.frontProxyAuthorities.isEmpty { return nil }
         func certificate(_ authorities: [[UInt8]]) -> Value {

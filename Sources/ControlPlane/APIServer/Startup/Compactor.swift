@@ -2,10 +2,10 @@ import API
 import Etcd
 import Simulation
 
-/// Compacts etcd's history that is older than five minutes.
+/// Discards etcd history that is more than five minutes old.
 ///
-/// Every five minutes it compacts to the revision of five minutes ago, so that a watcher that was
-/// disconnected for less time can still resume.
+/// Every five minutes, it compacts up to the revision that was current five minutes earlier. A
+/// watcher that was disconnected for less than five minutes can therefore still resume.
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/etcd3/compact.go.
 struct Compactor: Sendable {

@@ -37,8 +37,8 @@ final class Follower: Sendable {
 
 /// A control loop that runs inside the API server.
 protocol ServerController: Sendable {
-    /// Subscribes to the caches. Order: before they are filled.
+    /// Subscribes to the caches. Call it before they are filled.
     func follow()
-    /// Works until the task is cancelled. Order: after the bootstrap objects exist.
+    /// Runs until the task is cancelled. Call it after the bootstrap objects have been created.
     func run() async
 }

@@ -3,7 +3,7 @@ import Digests
 import Encoding
 import Simulation
 
-/// Renews the Lease in kube-system by which each API server shows that it is alive.
+/// Renews the API server's identity Lease in kube-system, which shows that the server is alive.
 ///
 /// ```
 /// apiserver-wlv32tlttr4jl3gtroqexyxapa    renewed every 10 s, forgotten after an hour of silence
@@ -11,8 +11,8 @@ import Simulation
 /// Upstream: kubernetes pkg/controlplane/apiserver/server.go,
 /// pkg/controlplane/controller/apiserverleasegc.
 ///
-/// The name of the API server's identity Lease is derived from the host name alone, not by
-/// upstream's method.
+/// The name of the API server's identity Lease is derived from the host name alone; upstream
+/// derives it differently.
 struct IdentityLease: Sendable {
     private let registry: Registry
     private let hostname: String
@@ -49,7 +49,7 @@ struct IdentityLease: Sendable {
         }
     }
 
-    /// An existing Lease keeps its holder, even one from before a restart.
+    /// Creates or renews the Lease. An existing Lease keeps its holder identity, even after the server restarts.
     private func renew(as holder: String) async throws(Status) {
         var new = Lease(namespace: Self.namespace, name: name)
         new.spec.holderIdentity = holder
@@ -80,7 +80,7 @@ struct IdentityLease: Sendable {
                 let renewed =
                     lease.spec.renewTime.flatMap { CivilTime(rfc3339: $0) }?.instant ?? .distantPast
                 let end = renewed.advanced(by: .seconds(lease.spec.leaseDurationSeconds ?? 0))
-                // If the server has not renewed its Lease since the cluster's last change, it may have stopped.
+                // The other server may have stopped if it has not renewed its Lease since the cluster's last change.
                 if simulation.hasChanged(since: renewed) { Routine.pass?.holds(until: end) }
                 guard end < simulation.now else { continue }
                 _ = try? await registry.store(Lease.resource)?.delete(

@@ -2,10 +2,10 @@ import API
 import Etcd
 import Simulation
 
-/// Keeps the Service `kubernetes` and its endpoints: the API server's own address in the cluster.
+/// Maintains the `kubernetes` Service and its endpoints, which give the API server an address inside the cluster.
 ///
-/// Where there can be several servers, each keeps a key below `/registry/masterleases/` alive, and
-/// the endpoints are the servers that have one.
+/// If the cluster can have several servers, each server renews its own key under `/registry/masterleases/`. The
+/// endpoints list the servers that have such a key.
 ///
 /// Upstream: kubernetes pkg/controlplane/controller/kubernetesservice, pkg/controlplane/reconcilers/lease.go.
 struct KubernetesService: Sendable {

@@ -14,8 +14,8 @@ final class LocalAPIServices: ServerController {
 
     private static let resource = GroupVersionResource(
         group: "apiregistration.k8s.io", version: "v1", resource: "apiservices")
-    /// Marks an APIService as managed by this server: only at startup (`onstart`) or always
-    /// (`true`).
+    /// The label that marks an APIService as managed by this server. Its value is `onstart` if the server manages the
+    /// APIService only at startup, and `true` if the server always manages it.
     private static let label = "kube-aggregator.kubernetes.io/automanaged"
 
     init(_ registry: Registry) {
@@ -23,7 +23,7 @@ final class LocalAPIServices: ServerController {
         follower = Follower(registry.simulation)
     }
 
-    /// Follows the definitions; call it once the built-in resources are registered.
+    /// Watches the definitions. Call it after the built-in resources are registered.
     func follow() {
         for resource in [CustomDefinition.resource, Self.resource] {
             registry.store(resource)?.cache.onChange { [follower] _ in follower.wake() }

@@ -2,8 +2,8 @@ import API
 import Encoding
 import Simulation
 
-/// Maintains the ServiceCIDR `kubernetes`, marks every ServiceCIDR ready, and blocks the deletion
-/// of one while a Service has an address that no other covers.
+/// Maintains the ServiceCIDR `kubernetes` and marks every ServiceCIDR as ready. A ServiceCIDR
+/// cannot be deleted while it is the only one that covers the address of some Service.
 ///
 /// Upstream: kubernetes pkg/controlplane/controller/defaultservicecidr and
 /// pkg/controller/servicecidrs.
@@ -29,7 +29,7 @@ final class ServiceRanges: ServerController {
         }
     }
 
-    /// The additional ranges, besides the default one, that are ready.
+    /// The ranges that are ready, excluding the default range.
     static func further(in registry: Registry) -> [AddressRange] {
         registry.cachedList(resource).filter {
             $0["metadata"]["name"].string != name && condition(of: $0)["status"] == "True"
@@ -118,7 +118,7 @@ final class ServiceRanges: ServerController {
         }
     }
 
-    /// Whether an allocated address is in this range and in no other range that will remain.
+    /// Whether an allocated address is covered only by this range, ignoring other ranges that are being deleted.
     private func isUsed(_ range: Value) -> Bool {
         let own = Self.ranges(range)
         let others = registry.cachedList(Self.resource).filter {

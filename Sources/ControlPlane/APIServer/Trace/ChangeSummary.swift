@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// The changes of an update that matter to a reader, for `why`: `spec.replicas: 1 -> 3`.
+/// Summarizes an update's relevant changes for the `why` command, in lines such as `spec.replicas: 1 -> 3`.
 ///
 /// Unlike `ValueDiff` it leaves out bookkeeping, and it never shows the values of `data`.
 enum ChangeSummary {
@@ -11,7 +11,7 @@ enum ChangeSummary {
         "containerStatuses", "initContainerStatuses",
     ]
 
-    /// Empty for a creation or a deletion.
+    /// Describes the changes, one per line. The result is empty for a creation or a deletion.
     static func lines(_ old: Value?, _ new: Value?) -> [String] {
         old == nil || new == nil ? [] : lines(old, new, at: "")
     }

@@ -2,7 +2,7 @@ package import API
 import Encoding
 package import Simulation
 
-/// What happened to one request, stage by stage: the request path made visible.
+/// Records what each stage of the API server did with one request.
 ///
 /// Each stage adds to the trace as the request passes, and `lines` formats it. Only the requests
 /// that the recorder keeps have a trace, so other requests have no overhead.
@@ -12,13 +12,13 @@ package import Simulation
 package final class RequestTrace: Sendable {
     /// One thing that a stage did.
     package struct Step: Hashable, Sendable {
-        /// `authentication`, `authorization`, `admission`, `validation`, `storage`, `watch`.
+        /// One of `authentication`, `authorization`, `admission`, `validation`, `storage` and `watch`.
         package var stage: String
         package var text: String
-        /// Lines that belong to it, such as a diff.
+        /// Additional lines for this step, such as a diff.
         package var details: [String] = []
     }
-    /// `POST /api/v1/namespaces/default/pods`.
+    /// The method and path, such as `POST /api/v1/namespaces/default/pods`.
     package var request: String { "\(method) \(path)" }
     private let method: String
     private let path: String
@@ -60,10 +60,10 @@ package final class RequestTrace: Sendable {
     /// The HTTP status of the response; nil until the request has finished.
     package var status: Int? { state.value.status }
 
-    /// The station at which the request has failed; nil if it has not.
+    /// The stage that rejected the request; nil if none did.
     package var refusedBy: Effect.Station? { state.value.refusedBy }
 
-    /// The resourceVersion that an update was based on, and the one that the store had then.
+    /// The resourceVersion that an update was based on, and the stored resourceVersion at that time.
     package var versions: (offered: UInt64, stored: Int64)? { state.value.versions }
 
     /// The objects that a list, a watch or a creation returned, named as in an `Effect`.
@@ -76,7 +76,7 @@ package final class RequestTrace: Sendable {
         }
     }
 
-    /// Notes that the versions of an update were compared. The store may do so again after a new read.
+    /// Records the versions that were compared for an update. The store may compare them again after a new read.
     func compared(offered: UInt64, stored: Int64) {
         let isKnown = state.value.versions.map { $0 == (offered, stored) } ?? false
         state.value.versions = (offered, stored)
@@ -85,7 +85,7 @@ package final class RequestTrace: Sendable {
         }
     }
 
-    /// `isAllowed` is the decision of authorization; nil if the request did not get that far.
+    /// Records the response status. `isAllowed` is the authorization decision; nil if authorization did not run.
     func end(status: Int, isAllowed: Bool?) {
         state.value.status = status
         guard status >= 400 else {
@@ -122,7 +122,7 @@ package final class RequestTrace: Sendable {
         record("admission", "\(plugin): refused: \(status.message)")
     }
 
-    /// Notes what a plugin changed, and what it warned of.
+    /// Records a plugin's changes and warnings.
     func passed(_ plugin: String, from old: Value?, to new: Value?, warnings: some Sequence<String>)
     {
         if let old, let new, old != new {
@@ -135,7 +135,7 @@ package final class RequestTrace: Sendable {
         for warning in warnings { record("admission", "\(plugin): warned: \(warning)") }
     }
 
-    /// As `trace` prints it.
+    /// The trace, formatted as the `trace` command prints it.
     package var lines: [String] {
         var lines = [request + (status.map { "  ->  \($0)" } ?? "")]
         for step in steps {
@@ -150,15 +150,15 @@ package final class RequestTrace: Sendable {
 
 /// The limits of traces.
 enum TraceDefaults {
-    /// Unit: steps of one trace.
+    /// The maximum number of steps in one trace.
     static let stepsMax = 100
-    /// Unit: lines of one step.
+    /// The maximum number of lines in one step.
     static let linesMax = 60
-    /// Unit: columns for the stage's name.
+    /// The width of the stage's name, in columns.
     static let stageWidth = 16
 }
 
-/// Keeps the traces of the last requests that typed commands have sent.
+/// Keeps the traces of the most recent requests that the user's commands sent.
 package final class TraceRecorder: Sendable {
     private let simulation: Simulation
     private let state: Confined<State>
@@ -185,7 +185,7 @@ package final class TraceRecorder: Sendable {
         return traces.last(where: \.isWrite) ?? traces.last { !$0.isDiscovery } ?? traces.last
     }
 
-    /// Starts a trace for a write that a race actor sends during a move.
+    /// Starts a trace for a write that an actor sends during its move in a race.
     func begin(_ context: RequestContext, ofActor actor: String) -> RequestTrace {
         // -1 is not the run number of any program.
         let trace = begin(context, run: -1)
@@ -197,7 +197,7 @@ package final class TraceRecorder: Sendable {
     func begin(_ context: RequestContext, run: Int) -> RequestTrace {
         let trace = RequestTrace(simulation, context, run: run)
         guard state.value.isOn else { return trace }
-        // Keep only the last program's requests. Its write must not be displaced by its later reads.
+        // Keep only the last program's requests. If the program wrote, its later reads must not displace that write.
         state.value.traces = [last, trace].compactMap { $0 }.filter { $0.run == run }
         return trace
     }
@@ -236,7 +236,7 @@ extension RequestContext {
 }
 
 extension Effect.Request {
-    /// `request` as an effect of `work`, with only the information that the sender has.
+    /// Describes `request` as an effect of `work`, using only the information that the sender has.
     package init(_ request: APIRequest, _ info: RequestInfo, status: Int, of work: TypedWork) {
         self.init()
         method = request.method
@@ -270,7 +270,7 @@ extension APIRequest {
         return String(decoding: bytes.prefix(Effect.keptBody), as: UTF8.self)
     }
 
-    /// A deletion has its options in the body.
+    /// Whether the request is a dry run. A delete request may also specify this in its body.
     fileprivate var isDryRun: Bool {
         guard parameters("dryRun").isEmpty else { return true }
         guard method == "DELETE" else { return false }

@@ -1,10 +1,9 @@
 import API
 import Encoding
 
-/// The difference of two objects as lines: `+ spec.priority: 0`.
+/// Formats the differences between two objects as lines, such as `+ spec.priority: 0`.
 ///
-/// Members are compared by name; lists by position, except that a list which only grew shows what
-/// it gained.
+/// Fields are compared by name, and list items by position. If a list only gained items, the diff shows those items.
 enum ValueDiff {
     static func lines(_ old: Value, _ new: Value) -> [String] {
         var lines: [String] = []

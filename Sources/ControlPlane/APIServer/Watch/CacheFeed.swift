@@ -3,7 +3,7 @@ import Encoding
 import Etcd
 import Simulation
 
-/// Fills every watch cache from one watch of the registry.
+/// Fills all watch caches from a single etcd watch.
 ///
 /// ```
 ///   etcd ──(each revision once)──▶ CacheFeed ──▶ WatchCache of pods
@@ -17,9 +17,9 @@ import Simulation
 /// etcd, it watches only `/registry/` and misses revisions of other keys. A waiting reader then
 /// writes `progressKey`: once the feed receives that event, it has also received all earlier ones.
 ///
-/// All watch caches share one etcd watch; upstream keeps one per resource and requests
-/// progress notifications. Before etcd 3.4.25 and 3.5.8, those can arrive before the events they
-/// cover.
+/// All watch caches share one etcd watch; upstream keeps one per resource and requests progress
+/// notifications. Before etcd 3.4.25 and 3.5.8, such a notification can arrive before the events
+/// that it covers.
 final class CacheFeed: Sendable {
     private let simulation: Simulation
     private let store: any KeyValueStore
@@ -28,7 +28,7 @@ final class CacheFeed: Sendable {
         var revision: Int64 = 0
         var oldestListed: Int64 = 0
         var isRunning = false
-        /// By key prefix, `/registry/pods/`.
+        /// The caches, keyed by their etcd key prefix, such as `/registry/pods/`.
         var caches = NameTable<WatchCache>()
         var order: [WatchCache] = []
         /// Whether `progressKey` is being written for some reader.
@@ -50,7 +50,7 @@ final class CacheFeed: Sendable {
 
     var revision: Int64 { state.value.revision }
 
-    /// Lists at older revisions are rejected, even if the caches could still serve them.
+    /// The oldest revision that can be listed. Older revisions are rejected, even if the caches could serve them.
     ///
     /// Upstream: kubernetes apiserver/pkg/storage/cacher/compactor.go.
     var oldestListed: Int64 { state.value.oldestListed }
@@ -60,10 +60,10 @@ final class CacheFeed: Sendable {
         state.value.oldestListed = max(state.value.oldestListed, revision)
     }
 
-    /// Whether the caches follow the store now.
+    /// Whether the caches are currently receiving updates from the store.
     var isRunning: Bool { state.value.isRunning }
 
-    /// Whether the store would answer now. A blocked connection leaves the watch open, but silent.
+    /// Whether the store would answer now. `isRunning` is not enough: a blocked connection leaves the watch open.
     var isStoreHealthy: Bool { isRunning && store.isReachable }
 
     /// All caches, in the order in which they were added.
@@ -117,7 +117,7 @@ final class CacheFeed: Sendable {
         throw .unavailable
     }
 
-    /// Makes all watching clients list again. After a restore, their resource versions are higher than
+    /// Makes all watching clients list again. After etcd is restored, the clients' resource versions are higher than
     /// etcd's revision, so a resumed watch would get no events.
     func expireWatches() {
         for cache in state.value.order { cache.expireWatches() }
@@ -145,7 +145,7 @@ final class CacheFeed: Sendable {
         var unreadable: [String: KeyValue] = [:]
     }
 
-    /// The objects of some resources, by the prefix of their keys.
+    /// Groups the objects by key prefix. Only the resources in `prefixes` are included.
     private func contents(_ keyValues: [KeyValue], of prefixes: Set<String>) -> [String: Contents] {
         var found: [String: Contents] = [:]
         for keyValue in keyValues {
@@ -179,7 +179,7 @@ final class CacheFeed: Sendable {
 
     /// The cache that `key` belongs in; nil if its resource is not served.
     ///
-    /// Tries `/registry/pods/`, then `/registry/services/specs/`.
+    /// Tries a two-segment prefix such as `/registry/pods/`, then a longer one such as `/registry/services/specs/`.
     private func cache(of key: String) -> WatchCache? {
         key.withBytes { bytes in
             var slashes = 0
@@ -259,7 +259,7 @@ final class CacheFeed: Sendable {
         }
     }
 
-    /// `{"kind":"Pod","apiVersion":"v1","metadata":{"resourceVersion":"426"}}`
+    /// Builds a bookmark such as `{"kind":"Pod","apiVersion":"v1","metadata":{"resourceVersion":"426"}}`.
     func bookmark(for resource: ServedResource, isInitialEnd: Bool = false) -> WatchEvent {
         var metadata: Value = ["resourceVersion": .string(String(revision))]
         if isInitialEnd {

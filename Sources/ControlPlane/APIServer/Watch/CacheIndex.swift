@@ -6,10 +6,10 @@ import Simulation
 final class CacheIndex: Sendable {
     private let cache: WatchCache?
     private let texts: @Sendable (Value) -> [String]
-    /// The cache keys of the objects for each value. An update that keeps the values does not change this.
+    /// For each indexed value, the cache keys of its objects. It changes only when an indexed value changes.
     private let keys: Confined<NameTable<Set<String>>>
 
-    /// Each object is indexed under every string that `texts` returns. Order: after `resource` is registered.
+    /// Indexes each object under every string that `texts` returns. Call it after `resource` is registered.
     init(
         _ resource: GroupVersionResource, in registry: Registry,
         by texts: @escaping @Sendable (Value) -> [String]
@@ -29,7 +29,7 @@ final class CacheIndex: Sendable {
         keys.value[text]?.contains { object(at: $0).map(condition) ?? false } ?? false
     }
 
-    /// The object indexed under `text`. If there are several, the one with the last key.
+    /// The object indexed under `text`. If there are several, returns the one whose key sorts last.
     func last(_ text: String) -> Value? { keys.value[text]?.max().flatMap(object) }
 
     private func object(at key: String) -> Value? { cache?.entry(for: key)?.object }

@@ -6,7 +6,7 @@ import Encoding
 /// The objects are in a sorted array. A lookup is a binary search, an insertion shifts the later
 /// entries (a few microseconds for ten thousand objects), and a list reads a contiguous slice.
 struct CachedObjects: Sendable {
-    /// A class, so that an insertion moves one word for each entry.
+    /// This is a class, so that an insertion shifts only one pointer for each later entry.
     final class Entry: Sendable {
         let key: String
         /// The object, including its resourceVersion.
@@ -21,7 +21,7 @@ struct CachedObjects: Sendable {
     }
     private(set) var entries: [Entry] = []
     private let indexedLabel: String?
-    /// The same entries by their value of `indexedLabel`.
+    /// The entries grouped by their value of the label `indexedLabel`.
     private var byLabel: [String: CachedObjects] = [:]
 
     init(indexedLabel: String? = nil) { self.indexedLabel = indexedLabel }
@@ -55,7 +55,7 @@ struct CachedObjects: Sendable {
         return entries.remove(at: index)
     }
 
-    /// If `selector` requires a value of the indexed label, only the objects with that value; otherwise all.
+    /// Returns all objects or, if `selector` requires a value for the indexed label, only the objects with that value.
     func narrowed(by selector: Selector) -> CachedObjects {
         guard let (_, label) = selector.requiredLabels.first(where: { $0.0 == indexedLabel }) else {
             return self

@@ -16,13 +16,13 @@ struct CacheEvent: Sendable {
 
 /// The last changes of a resource, from which a watch can resume.
 ///
-/// The window keeps the newest `eventWindowMin` events, and older ones while they are recent, up to
-/// `eventWindowMax`. A watch that starts before the oldest event gets 410.
+/// The window always keeps the newest `eventWindowMin` events. It also keeps older events for `eventFreshDuration`, up
+/// to a total of `eventWindowMax`. A watch that starts before the oldest event gets 410.
 struct EventWindow: Sendable {
-    /// `events[head...]` are kept.
+    /// The window consists of `events[head...]`.
     private var events: [CacheEvent] = []
     private var head = 0
-    /// The window holds all events after this revision, and none up to it.
+    /// The window holds every event after this revision, and no event at or before it.
     private(set) var horizon: Int64
 
     init(after revision: Int64) { horizon = revision }

@@ -1,11 +1,11 @@
 package import API
 import Encoding
 
-/// The objects of a resource that a list or a watch selects.
+/// Selects the objects that a list or a watch returns.
 ///
 /// The selectors are parsed once per request, so matching an object reads only a few fields.
 package struct ListSelection: Sendable {
-    /// What the keys begin with: a resource's prefix, or a namespace's.
+    /// The key prefix of the resource, or of one namespace within it.
     package var keyPrefix: String
     package var labels: Selector
     package var fields: FieldSelector
@@ -39,7 +39,7 @@ package struct ListSelection: Sendable {
         }.first
     }
 
-    /// As `exactField`, for a label.
+    /// Like `exactField`, but for a label.
     var exactLabel: (path: [String], value: String)? {
         labels.requiredLabels.first.map { (["metadata", "labels", $0.0], $0.1) }
     }

@@ -4,13 +4,11 @@ import Etcd
 import Kinds
 import Simulation
 
-/// The newest state of one resource and its latest changes, cached so that lists and watches need
-/// not read etcd.
+/// Caches one resource's current objects and recent changes, so that lists and watches need not read etcd.
 ///
 /// **Invariants**
 /// 1. Events are applied in the order of their revisions; `objects` is the state after the last.
-/// 2. A watcher receives every change after the revision it began at, once and in order, or its
-///    stream ends.
+/// 2. A watcher receives every change after its start revision, once and in order, or its stream ends.
 /// 3. Trees are shared: state, window and every watcher hold the same object.
 final class WatchCache: Sendable {
     let resource: ServedResource
@@ -45,7 +43,7 @@ final class WatchCache: Sendable {
         state.value.objects.entries(prefix: prefix, from: start)
     }
 
-    /// The entries that `selection` may select; the caller must still match each.
+    /// The entries that may match `selection`. The caller must still check each entry.
     func entries(for selection: ListSelection) -> ArraySlice<CachedObjects.Entry> {
         state.value.objects.narrowed(by: selection.labels).entries(prefix: selection.keyPrefix)
     }
@@ -60,15 +58,14 @@ final class WatchCache: Sendable {
     /// All objects, in the order of their keys; for the server's own indexes.
     var objects: [Value] { state.value.objects.entries.map(\.object) }
 
-    /// Calls `observe` after every later change, for indexes over this cache: with the change, or
-    /// with nil after a full reload.
+    /// Calls `observe` with each future change, or with nil after a full reload. Used to keep indexes up to date.
     func onChange(_ observe: @escaping @Sendable (CacheEvent?) -> Void) {
         observers.value.append(observe)
     }
 
     /// The state at an older revision, if every change since then is still in the window.
     ///
-    /// Built by undoing the window's events from the newest back.
+    /// The state is built by undoing the window's events, newest first.
     func entries(
         prefix: String, from start: String?, atRevision revision: Int64
     ) -> ArraySlice<CachedObjects.Entry>? {
@@ -149,8 +146,8 @@ final class WatchCache: Sendable {
 
     /// Opens a watch.
     ///
-    /// `start` is the revision after which it begins; nil to begin with the present objects as
-    /// ADDED. `initialEnd` is a bookmark to send after those.
+    /// The watch begins after the revision `start`. If `start` is nil, the watch first sends the existing objects as
+    /// ADDED events. `initialEnd` is a bookmark to send after those events.
     ///
     /// - Throws: 410 Expired if changes after `start` are no longer in the window.
     func watch(
@@ -183,7 +180,7 @@ final class WatchCache: Sendable {
         return stream
     }
 
-    /// The clients whose watches select `object` or `old` at `key`, once per watch.
+    /// The clients whose watches select `object` or `old` at `key`. A client appears once per matching watch.
     func clients(selecting object: Value?, or old: Value?, key: String) -> [String] {
         state.value.index.candidates(for: object, old).filter { watcher in
             key.hasPrefix(watcher.selection.keyPrefix)
@@ -192,7 +189,7 @@ final class WatchCache: Sendable {
         }.map(\.client)
     }
 
-    /// How many watches are open, on the whole cluster and on single namespaces.
+    /// The number of open watches in each scope: cluster-wide, or limited to a single namespace.
     var watcherCounts: [(scope: String, count: Int)] {
         let watchers = state.value.watchers
         let ofAll = watchers.count { $0.selection.keyPrefix == resource.keyPrefix }
@@ -217,7 +214,7 @@ final class WatchCache: Sendable {
         return watchers.count
     }
 
-    /// Ends every watch, as a server that goes down does.
+    /// Ends every watch, as if the server had shut down.
     func endWatches() {
         let watchers = state.value.watchers
         state.value.watchers = []

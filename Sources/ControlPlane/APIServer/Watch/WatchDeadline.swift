@@ -3,8 +3,8 @@ import Simulation
 
 /// Ends a watch after the time that its client asked for.
 ///
-/// Two seconds earlier, a watcher that wants bookmarks gets one, so that its client can resume from
-/// a recent version.
+/// If the client asked for bookmarks, it gets a bookmark two seconds before the end, so that it can resume from a
+/// recent version.
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/cacher/cache_watcher.go nextBookmarkTime.
 enum WatchDeadline {

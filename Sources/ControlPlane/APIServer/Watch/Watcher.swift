@@ -14,7 +14,7 @@ import Simulation
 final class Watcher: Sendable {
     let id: Int
     let selection: ListSelection
-    /// Changes up to this revision are known to the client; the cache may still be behind it.
+    /// The revision up to which the client already knows all changes. The cache may not have reached it yet.
     let start: Int64
     let wantsBookmarks: Bool
     /// The watching client, for traces: `system:kube-scheduler (kube-scheduler/v1.36.2)`.
@@ -43,7 +43,7 @@ final class Watcher: Sendable {
 
     /// The field, label or namespace that this watch requires; empty if it requires none.
     var indexKey: (path: [String], value: String) {
-        // A conversion webhook may change labels.
+        // A conversion webhook may change labels, so a watch with conversion is not indexed by label.
         selection.exactField ?? (conversion == nil ? selection.exactLabel : nil)
             ?? (selection.namespace.isEmpty ? [] : ["metadata", "namespace"], selection.namespace)
     }
@@ -60,7 +60,7 @@ final class Watcher: Sendable {
         return true
     }
 
-    /// Sends an object that is there when the watch begins.
+    /// Sends an object that already exists when the watch begins.
     func begin(with entry: CachedObjects.Entry, now: SimulatedInstant) {
         let event = CacheEvent(
             revision: entry.revision, key: entry.key, object: entry.object, previous: nil,

@@ -24,7 +24,7 @@ struct WatcherIndex {
         if groups[group].byValue.isEmpty { groups.remove(at: group) }
     }
 
-    /// The watchers that may select an object after or before a change. Order: oldest first.
+    /// The watchers that may select an object before or after a change, oldest first.
     func candidates(for object: Value?, _ previous: Value?) -> [Watcher] {
         var lists: [[Watcher]] = []
         for (path, byValue) in groups {

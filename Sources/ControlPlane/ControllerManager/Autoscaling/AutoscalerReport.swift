@@ -4,7 +4,7 @@ import Simulation
 /// The status of an autoscaler while it is being written.
 struct AutoscalerReport {
     var autoscaler: HorizontalPodAutoscaler
-    /// RFC 3339.
+    /// The current time in RFC 3339 format.
     let time: String
 
     init(_ autoscaler: HorizontalPodAutoscaler, now: SimulatedInstant) {
@@ -59,7 +59,7 @@ struct AutoscalerReport {
         }
     }
 
-    /// Reports whether a limit kept the workload from the size that the metrics ask for.
+    /// Reports whether a limit prevented scaling the workload to the size that the metrics call for.
     mutating func limit(_ wanted: Int, to bounded: Int) {
         if bounded == wanted {
             set(

@@ -27,7 +27,7 @@ struct HorizontalPodAutoscaler: APIObject {
     /// The scaling rules for one direction: `scaleUp` or `scaleDown`.
     func rules(_ direction: String) -> Value? { value["spec"]["behavior"][direction] }
 
-    /// The ratios of usage to target at which the autoscaler keeps the present size.
+    /// The range of usage-to-target ratios within which the autoscaler keeps the current size.
     var tolerated: ClosedRange<Double> {
         func tolerance(_ direction: String) -> Double {
             let own = rules(direction)["tolerance"].flatMap { Quantity($0) }

@@ -5,9 +5,9 @@ import Simulation
 
 /// Scales the target of a HorizontalPodAutoscaler according to its pods' resource usage.
 ///
-/// Metrics come from `metrics.k8s.io` (metrics-server). If that group is not served, the
-/// controller reports what a real cluster without metrics-server does, and only enforces the
-/// bounds.
+/// Metrics come from `metrics.k8s.io` (metrics-server). If that group is not served, the controller
+/// only enforces the replica bounds, and reports the same errors as a real cluster without
+/// metrics-server.
 ///
 /// Upstream: kubernetes pkg/controller/podautoscaler/horizontal.go reconcileAutoscaler.
 /// Differs: custom and external metrics fail, as in a cluster without an adapter.
@@ -108,7 +108,7 @@ struct HorizontalReconciler: Reconciler {
         await resize(autoscaler, at: path, scale, to: wanted, reason: reason, &report)
     }
 
-    /// As upstream, it finds the target by group and kind, whatever version the reference names.
+    /// Like upstream, this finds the target by group and kind, and ignores the version in the reference.
     private func scalePath(of autoscaler: HorizontalPodAutoscaler) async throws(Status) -> String {
         let (kind, name) = autoscaler.target
         let resources =
@@ -167,7 +167,7 @@ struct HorizontalReconciler: Reconciler {
         Routine.pass?.onSkip { [histories, name = autoscaler.namespacedName] in
             histories.value[name]?.note(proposal: proposed, at: $0.last)
         }
-        // A later poll will scale the target even if nothing else changes.
+        // Even if nothing else changes, the target will be scaled during a later poll.
         if decision.stable != proposed || decision.isRateLimited {
             Routine.pass?.preventSkipping()
         }
@@ -206,7 +206,7 @@ struct HorizontalReconciler: Reconciler {
         return nil
     }
 
-    /// The largest number of pods that one of the metrics asks for; nil if none can be read.
+    /// The highest replica count that any metric proposes; nil if no metric can be read.
     private func proposal(
         _ autoscaler: HorizontalPodAutoscaler, current: Int, selector: String,
         _ report: inout AutoscalerReport
@@ -251,11 +251,11 @@ struct HorizontalReconciler: Reconciler {
         return best
     }
 
-    /// The usage of each pod, from `metrics.k8s.io`. Unit: thousandths.
+    /// The usage of each pod in thousandths, read from `metrics.k8s.io`.
     private func usage(
         _ metric: MetricSpec, _ namespace: String, _ selector: String
     ) async throws(Status) -> [String: Int] {
-        // `MetricSpec.failure` has the text for the other types.
+        // Only resource metrics are supported. `MetricSpec.failure` builds the message for the other types.
         guard !metric.resource.isEmpty else { throw .serviceUnavailable("no metrics adapter") }
         let list: Value
         do {

@@ -13,9 +13,9 @@ struct MetricSpec: ValueView {
     var resource: String { source["name"].string ?? "" }
     /// The container that is measured; nil for the whole pod.
     var container: String? { source["container"].string }
-    /// Unit: percent of what the pods request; nil if the target is an amount.
+    /// The target as a percentage of the pods' requests; nil if the target is an absolute amount.
     var averageUtilization: Int? { source["target"]["averageUtilization"].int }
-    /// Unit: thousandths.
+    /// The target value per pod, in thousandths.
     var averageValue: Int? {
         source["target"]["averageValue"].flatMap { Quantity($0) }?.milliValue
     }

@@ -12,11 +12,11 @@ import Simulation
 /// Upstream: kubernetes pkg/controller/podautoscaler/replica_calculator.go.
 struct ReplicaCalculator {
     let currentReplicas: Int
-    /// What each pod uses, by its name. Unit: thousandths.
+    /// The usage of each pod in thousandths, keyed by pod name.
     let usage: [String: Int]
     /// The pods that are counted: those that have not finished and are not being deleted.
     let pods: [Pod]
-    /// The only container whose request counts; nil for all.
+    /// If set, only this container's request is counted.
     var container: String?
     /// The range of usage-to-target ratios that causes no scaling.
     let tolerated: ClosedRange<Double>
@@ -65,7 +65,7 @@ struct ReplicaCalculator {
         return Int(clamping: sum.rounded(.up))
     }
 
-    /// Unit: thousandths.
+    /// The pod's request for `resource`, in thousandths.
     private func request(of pod: Pod, for resource: String) -> Int? {
         if container == nil, let shared = pod.spec.resources?.requests[resource] {
             return shared.milliValue
@@ -81,7 +81,7 @@ struct ReplicaCalculator {
 }
 
 extension Pod {
-    /// The containers that count for an autoscaler: the regular ones and the sidecars.
+    /// The containers that an autoscaler measures: regular containers and sidecars.
     var measuredContainers: [Container] {
         spec.containers + spec.initContainers.filter(\.isSidecar)
     }

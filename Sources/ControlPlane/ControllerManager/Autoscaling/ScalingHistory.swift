@@ -38,7 +38,7 @@ struct ScalingHistory: Sendable {
     /// How long the history is kept. No rule can look back more than an hour.
     private static let memory = Duration.hours(1)
 
-    /// Begins with the size that the workload has `now`.
+    /// Starts the history with the workload's size at the time `now`.
     init(replicas: Int, now: SimulatedInstant, downscaleWindow: Duration = Defaults.downscaleWindow)
     {
         self.downscaleWindow = downscaleWindow
@@ -96,7 +96,7 @@ struct ScalingHistory: Sendable {
         return min(max(current, least), most)
     }
 
-    /// The replica limit from the most permissive policy, or the least permissive if `selectPolicy` says so.
+    /// The replica limit of the most permissive policy. `selectPolicy` can choose the least permissive one instead.
     private func limit(
         _ rules: Value?, current: Int, sign: Int, now: SimulatedInstant
     ) -> Int {

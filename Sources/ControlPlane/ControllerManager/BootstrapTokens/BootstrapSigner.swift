@@ -4,8 +4,8 @@ import Digests
 import Encoding
 import Simulation
 
-/// Signs `cluster-info` (the cluster's address and CA) with each bootstrap token. A new node reads
-/// it first, and uses its token to verify that it was not tampered with.
+/// Signs `cluster-info` (the cluster's address and CA) with each bootstrap token. A new node reads this ConfigMap
+/// first, and uses its own token to verify that the content was not tampered with.
 ///
 /// ```
 ///   ConfigMap kube-public/cluster-info     data: kubeconfig                  what is signed

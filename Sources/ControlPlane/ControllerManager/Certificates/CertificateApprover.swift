@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// Approves the requests of kubelets for their own client certificates, if the requester is authorized.
+/// Approves a kubelet's request for its own client certificate, if the requester is authorized.
 ///
 /// Upstream: kubernetes pkg/controller/certificates/approver/sarapprove.go.
 struct CertificateApprover: Reconciler {
@@ -28,7 +28,7 @@ struct CertificateApprover: Reconciler {
             request.signerName == "kubernetes.io/kube-apiserver-client-kubelet",
             !request.isMarked("Approved"), !request.isMarked("Denied")
         else { return .done }
-        // A node renews its own certificate; a bootstrap token asks for a node's first one.
+        // A node asks to renew its own certificate, whereas a bootstrap token user asks for a node's first one.
         let isSelf = request.username.hasPrefix("system:node:")
         let part = isSelf ? "selfnodeclient" : "nodeclient"
         guard try await may(request, part) else { return .done }

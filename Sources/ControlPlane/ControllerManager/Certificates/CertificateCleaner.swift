@@ -4,8 +4,8 @@ import Simulation
 
 /// Deletes old CertificateSigningRequests. Their certificates stay valid.
 ///
-/// Upstream checks all requests every hour. This controller sleeps until the first such check at
-/// which a request has expired, so a cluster without requests has no timer.
+/// Upstream checks all requests every hour. This controller instead sleeps until the first hourly check that would find
+/// an expired request, so a cluster without requests has no timer.
 ///
 /// Upstream: kubernetes pkg/controller/certificates/cleaner/cleaner.go.
 struct CertificateCleaner: Reconciler {

@@ -91,7 +91,7 @@ struct CertificateSigner: Reconciler {
         return .done
     }
 
-    /// What a signer demands of a request.
+    /// A signer's requirements for a request.
     private struct Rule: Sendable {
         var allowed: Set<String>
         var required: Set<String>

@@ -8,8 +8,8 @@ enum CronJobPlan {
     /// How many scheduled times may be missed before this is reported.
     static let missedMax = 100
 
-    /// The latest scheduled time that has passed without a run, or nil. `missed` counts the
-    /// scheduled times since the last run, up to `missedMax` + 1.
+    /// Returns the latest scheduled time that has passed without a run, or nil. `missed` is the number of scheduled
+    /// times since the last run, capped at `missedMax` + 1.
     static func due(
         _ job: CronJob, _ schedule: CronSchedule, in zone: TimeZone, now: SimulatedInstant
     ) -> (time: SimulatedInstant?, missed: Int) {
@@ -27,11 +27,11 @@ enum CronJobPlan {
         return found
     }
 
-    /// The latest scheduled time from `first` to `now`, found without iterating over all times,
-    /// which may span years.
+    /// Finds the latest scheduled time between `first` and `now`. It does not iterate over all scheduled times, because
+    /// they may span years.
     ///
-    /// The search starts at an estimate that assumes all times are as far apart as the first two.
-    /// If it finds nothing from there, it starts further back.
+    /// The search starts at an estimate, which assumes that the interval between the first two
+    /// times is constant. If it finds no time after the estimate, it tries an earlier start.
     private static func latest(
         _ schedule: CronSchedule, in zone: TimeZone, from first: SimulatedInstant,
         to now: SimulatedInstant

@@ -39,7 +39,7 @@ struct CronJobReconciler: Reconciler {
         }
         let jobs = informers.jobsByController.owned(by: job)
         let before = job.value["status"]
-        // A Job that is deleted right away is not reported as finished.
+        // Delete excess Jobs first. That way, a Job that is deleted as soon as it ends is not reported as finished.
         for old in CronJobPlan.excess(jobs, of: job) { try await delete(old, of: &job) }
         noteEnds(&job, jobs)
         let result = try await schedule(&job, jobs)

@@ -23,7 +23,7 @@ final class DaemonBackoff: Sendable {
         entries = Confined(simulation, [:])
     }
 
-    /// Nil if the pod may be replaced now; the call then counts as a replacement.
+    /// The remaining back-off. If the pod may be replaced now, records the replacement and returns nil.
     func wait(for pod: Pod, of set: DaemonSet, hash: String) -> Duration? {
         let key = Key(owner: set.metadata.uid, hash: hash, node: pod.spec.nodeName ?? "")
         let now = simulation.now

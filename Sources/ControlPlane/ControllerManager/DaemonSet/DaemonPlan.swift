@@ -75,7 +75,7 @@ enum DaemonPlan {
         spec.tolerations = own + automaticTolerations(of: spec).filter { !own.contains($0) }
     }
 
-    /// The tolerations that are added to daemon pods. The last one is added only for the host network.
+    /// The tolerations that are added to daemon pods. The last toleration is only for pods on the host network.
     private static func automaticTolerations(of spec: PodSpec) -> ArraySlice<Toleration> {
         tolerations.dropLast(spec.hostNetwork ? 0 : 1)
     }

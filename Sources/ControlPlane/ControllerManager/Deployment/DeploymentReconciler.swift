@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Replaces the pods of a Deployment by those of its newest template, through ReplicaSets.
+/// Uses ReplicaSets to replace a Deployment's pods with pods from its newest template.
 ///
 /// ```
 ///   paused? ──▶ only scale, only report
@@ -29,7 +29,7 @@ struct DeploymentReconciler: Reconciler {
             queue.addController(of: change.object, Deployment.self)
         }
         informers.pods.onChange { change in
-            // The strategy Recreate must wait until the last old pod is deleted.
+            // The Recreate strategy must wait until the last old pod is deleted.
             guard case .deleted(let pod) = change,
                 let owner = pod.metadata.controller, owner.kind == ReplicaSet.kind,
                 let set = informers.replicaSets.get(
@@ -141,7 +141,7 @@ struct DeploymentReconciler: Reconciler {
 
     // MARK: - The new ReplicaSet
 
-    /// The ReplicaSet of the current template; nil if this sync ends with creating it.
+    /// The ReplicaSet for the current template. Returns nil if the sync must end, for example after creating the set.
     private func newSet(_ history: ReplicaSetHistory) async throws(Status) -> ReplicaSet? {
         if let set = history.newSet { return try await refresh(set, history) }
         let wanted = history.makeSet()
@@ -170,8 +170,8 @@ struct DeploymentReconciler: Reconciler {
         return nil
     }
 
-    /// Handles a ReplicaSet name that already exists. The set is either this Deployment's and not
-    /// yet cached, or the hash has a collision.
+    /// Handles a ReplicaSet name that is already taken. Either the existing set belongs to this Deployment and is not
+    /// cached yet, or the template hash has a collision.
     private func meet(
         _ wanted: ReplicaSet, _ history: ReplicaSetHistory
     ) async throws(Status) -> ReplicaSet? {
@@ -222,7 +222,7 @@ struct DeploymentReconciler: Reconciler {
             let before = set.spec.replicas
             if before == step.size, set == step.set { continue }
             set.spec.replicas = step.size
-            // The copy keeps the version that was read, so the server refuses an outdated decision.
+            // The copy normally keeps the resourceVersion that was read, so the server rejects an outdated update.
             if !Safeguard.resourceVersion.isInPlace { set.metadata.resourceVersion = "" }
             try await client.update(set)
             if before != step.size {

@@ -98,7 +98,7 @@ struct DeploymentStatusPlan: Sendable {
         return since.duration(to: now) > .seconds(deployment.spec.progressDeadlineSeconds)
     }
 
-    /// How long until the deadline must be checked, if nothing happens before.
+    /// The delay before the sync that checks the progress deadline. An event may trigger an earlier sync.
     func deadline(after status: DeploymentStatus) -> Duration? {
         guard deployment.hasProgressDeadline, let progress = condition("Progressing", of: status),
             !isComplete(status), progress.reason != "ProgressDeadlineExceeded",
@@ -126,7 +126,7 @@ struct DeploymentStatusPlan: Sendable {
         status.conditions.first { $0.type == type }
     }
 
-    /// Sets a condition; one with the same status and reason stays as it is.
+    /// Sets a condition. An existing condition with the same status and reason is left unchanged.
     func put(
         _ type: String, _ value: String, _ reason: String, _ message: String,
         in status: inout DeploymentStatus
@@ -138,8 +138,7 @@ struct DeploymentStatusPlan: Sendable {
         append(type, value, reason, message, since: since, to: &status)
     }
 
-    /// Replaces the Progressing condition each time, so that its update time is that of the last
-    /// step.
+    /// Always replaces the Progressing condition, so that its update time shows the latest rollout step.
     private func replaceProgress(
         _ message: String, _ current: Condition?, in status: inout DeploymentStatus
     ) {

@@ -7,7 +7,7 @@ import Simulation
 /// Upstream: kubernetes pkg/controller/deployment/util/deployment_util.go.
 struct ReplicaSetHistory: Sendable {
     let deployment: Deployment
-    /// In the order of their creation.
+    /// The ReplicaSets, oldest first.
     let sets: [ReplicaSet]
     /// The oldest ReplicaSet that has the current template.
     let newSet: ReplicaSet?
@@ -52,7 +52,7 @@ struct ReplicaSetHistory: Sendable {
         return result
     }
 
-    /// Sets the annotations that record the Deployment's replica count when the ReplicaSet was scaled.
+    /// Records the Deployment's current replica count, with and without surge, in a ReplicaSet's `annotations`.
     func sizes(into annotations: inout [String: String]) {
         let wanted = deployment.spec.replicas
         annotations[DeploymentNames.desiredReplicas] = "\(wanted)"
@@ -84,7 +84,7 @@ struct ReplicaSetHistory: Sendable {
         return set
     }
 
-    /// The empty old ReplicaSets that exceed the history limit, lowest revision first.
+    /// The old ReplicaSets that are empty and exceed the history limit, lowest revision first.
     var forgettable: [ReplicaSet] {
         let living = oldSets.filter { !$0.metadata.isBeingDeleted }
         let excess = living.count - deployment.spec.revisionHistoryLimit

@@ -15,7 +15,7 @@ import Simulation
 struct RolloutPlan: Sendable {
     let deployment: Deployment
     let newSet: ReplicaSet?
-    /// In the order of their creation.
+    /// The old ReplicaSets, oldest first.
     let oldSets: [ReplicaSet]
 
     struct Step: Sendable {

@@ -80,8 +80,8 @@ struct DisruptionPlan {
         return status
     }
 
-    /// The budget's conditions with a new `DisruptionAllowed`; its transition time changes only
-    /// with its status.
+    /// The budget's conditions, with `DisruptionAllowed` updated. That condition's transition time changes only if its
+    /// status changes.
     private static func conditions(
         of budget: PodDisruptionBudget, _ isAllowed: Bool, _ reason: String, _ message: String = "",
         now: String

@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Counts the pods of each PodDisruptionBudget, so that evictions know whether a pod may be evicted.
+/// Counts the pods of each PodDisruptionBudget, so that the API server knows whether a pod may be evicted.
 ///
 /// Upstream: kubernetes pkg/controller/disruption/disruption.go.
 struct DisruptionReconciler: Reconciler {
@@ -102,7 +102,7 @@ struct DisruptionReconciler: Reconciler {
                 let set = informers.replicaSets.get(
                     NamespacedName(namespace: namespace, name: reference.name))
             {
-                // All ReplicaSets of a Deployment together count as the Deployment's size.
+                // The ReplicaSets of a Deployment are counted once, with the Deployment's replica count.
                 let name = set.metadata.controller?.name ?? ""
                 let deployment = informers.deployments.get(
                     NamespacedName(namespace: namespace, name: name))

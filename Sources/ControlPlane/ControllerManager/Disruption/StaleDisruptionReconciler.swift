@@ -44,7 +44,7 @@ struct StaleDisruptionReconciler: Reconciler {
 
     /// When the condition becomes stale; nil if there is no condition to reset.
     ///
-    /// A condition set by the kubelet never becomes stale, nor does that of a finished pod.
+    /// The condition never becomes stale if the kubelet set it or if the pod has finished.
     static func staleTime(of pod: Pod) -> SimulatedInstant? {
         guard !pod.metadata.isBeingDeleted, !pod.isTerminal,
             let condition = pod.status[condition: PodCondition.disruptionTarget], condition.isTrue,

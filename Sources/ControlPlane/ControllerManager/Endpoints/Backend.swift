@@ -3,7 +3,7 @@ import Client
 import Encoding
 import Simulation
 
-/// One revision of a pod that has an address, with its entries for Endpoints and EndpointSlices.
+/// Holds the Endpoints and EndpointSlice entries for one revision of a pod. The pod must have an address.
 ///
 /// Each reconcile lists all pods of a Service, but few of them have changed. The entries of unchanged pods
 /// are reused, so comparing them with the stored entries is only a pointer comparison.
@@ -59,7 +59,7 @@ final class Backend: Sendable {
 
 /// Keeps the `Backend` of each pod until the pod changes.
 struct BackendCache: Sendable {
-    /// By the pods' uids.
+    /// The backends, keyed by pod uid.
     private let known: Confined<NameTable<Backend>>
 
     init(_ pods: Informer<Pod>, _ simulation: Simulation) {

@@ -59,7 +59,7 @@ struct EndpointSliceMirroring: Reconciler {
         return .done
     }
 
-    /// Whether these Endpoints have a Service, and no other controller creates slices for it.
+    /// Whether these Endpoints belong to a Service whose slices no other controller creates.
     private func isMirrored(_ name: NamespacedName) -> Bool {
         guard let endpoints = informers.endpoints.get(name), !endpoints.metadata.isBeingDeleted,
             endpoints.metadata.label(Self.skipLabel) != "true",

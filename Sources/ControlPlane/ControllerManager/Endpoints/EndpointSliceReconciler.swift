@@ -23,7 +23,7 @@ struct EndpointSliceReconciler: Reconciler {
             reconciler: Self(informers: informers, client: client))
         let queue = controller.queue
         feedServices(queue, informers)
-        // The hints of these Services depend on all nodes.
+        // The Services whose topology hints depend on all nodes.
         let hinted = Confined(client.simulation, Set<NamespacedName>())
         informers.services.onChange { change in
             let name = change.object.namespacedName
@@ -73,7 +73,7 @@ struct EndpointSliceReconciler: Reconciler {
 
     /// The slices for these backends, or one empty slice if there are no backends. This function is pure.
     ///
-    /// A slice that must replace a specific slice in `present` has that slice's name.
+    /// If a returned slice must replace a specific slice in `present`, it is given that slice's name.
     static func slices(
         _ backends: ServiceEndpoints, over present: [EndpointSlice],
         zoneOf zone: (String) -> String?
@@ -109,7 +109,7 @@ struct EndpointSliceReconciler: Reconciler {
         slice.metadata.ownerReferences = [OwnerReference(controller: service)]
         slice.addressType = "IPv4"
         slice.value["endpoints"] = []
-        // Slices, unlike Endpoints, name a port even when its name is empty.
+        // Unlike Endpoints, a slice includes a port's `name` field even when the name is empty.
         slice.ports = ports.map { port in
             var port = port
             port.name = port.name ?? ""

@@ -12,7 +12,7 @@ struct EndpointsReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
 
-    /// The annotation of Endpoints that have more addresses than they list.
+    /// The annotation that marks Endpoints whose address list was truncated.
     static let overCapacity = "endpoints.kubernetes.io/over-capacity"
 
     static func start(
@@ -82,7 +82,7 @@ struct EndpointsReconciler: Reconciler {
     /// The subsets for these backends, and whether any address was omitted. This function is pure.
     ///
     /// Ready addresses come before others, and each subset gets its share of the limit.
-    /// Source: kube-controller-manager 1.34, with 1,140 pods at two ports.
+    /// Source: kube-controller-manager 1.34, with 1,140 pods on two ports.
     static func subsets(_ backends: ServiceEndpoints) -> (
         subsets: [EndpointSubset], isTruncated: Bool
     ) {

@@ -7,7 +7,7 @@ import Simulation
 /// Upstream: kubernetes pkg/controller/endpoint, staging/src/k8s.io/endpointslice.
 struct ServiceEndpoints: Sendable {
     let service: Service
-    /// In the order of their names.
+    /// The pods, sorted by name.
     let pods: [Backend]
 
     /// Nil for a service without a selector.
@@ -18,7 +18,7 @@ struct ServiceEndpoints: Sendable {
         return LabelSelector(["matchLabels": labels])
     }
 
-    /// Adds the result of the selector to the current reconcile.
+    /// Records the selector's matches in the history of the current reconcile.
     func record(in history: History) {
         let selector = service.spec.selector.map { "\($0.key)=\($0.value)" }.sorted().joined(
             separator: ",")

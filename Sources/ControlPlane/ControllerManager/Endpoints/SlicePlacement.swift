@@ -15,7 +15,7 @@ enum SlicePlacement {
     struct Batch {
         /// The existing slice that must hold the pods; nil if any slice can.
         var slice: String?
-        /// In the order of their names.
+        /// The pods, sorted by name.
         var pods: [Backend] = []
     }
 

@@ -5,12 +5,12 @@ import Simulation
 /// Creates, updates and deletes the EndpointSlices of one service to match the desired ones.
 struct SliceWriter {
     let client: KubeClient
-    /// Whether slices are annotated with the time of their last change. Otherwise they get the
-    /// desired slices' annotations.
+    /// Whether slices are annotated with the time of their last change. If false, each slice gets
+    /// the annotations of its desired slice.
     var tellsTime = true
 
-    /// Writes what differs: reuses slices with the same ports and address type, and creates or
-    /// deletes the rest. A wanted slice with a name replaces the present one of that name.
+    /// Writes only the differences. Reuses slices with the same ports and address type, and creates or deletes the
+    /// rest. If a desired slice has a name, it replaces the existing slice with that name.
     func apply(
         _ wanted: [EndpointSlice], over present: [EndpointSlice]
     ) async throws(Status) {

@@ -9,10 +9,10 @@ import API
 /// Upstream: kubernetes staging/src/k8s.io/endpointslice/topologycache.
 /// Differs: no Event says whether a Service with `topology-mode: Auto` has got hints.
 struct TopologyHints {
-    /// Each zone's fraction of the CPUs of the ready workers. Empty if one of those nodes has no zone.
+    /// Each zone's share of the total CPUs on ready workers. Empty if any ready worker has no zone.
     private var shares: [String: Double] = [:]
 
-    /// How much more than an even share of the traffic an endpoint may get.
+    /// The maximum fraction by which an endpoint's traffic may exceed an even share.
     private static let overloadMax = 0.2
 
     /// Whether the Service asks for such hints. The older annotation takes precedence.
@@ -55,7 +55,7 @@ struct TopologyHints {
         }
     }
 
-    /// The zone that each endpoint should serve, given the zone that it runs in; empty if there can be no hints.
+    /// The zone that each endpoint should serve, given the endpoints' own zones. Empty if hints are not possible.
     private func zones(forEndpointsIn ownZones: [String?]) -> [String] {
         var hints = ownZones.compactMap { $0 }
         guard shares.count > 1, hints.count == ownZones.count, hints.count >= shares.count else {

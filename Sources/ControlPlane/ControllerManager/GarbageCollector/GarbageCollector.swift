@@ -26,8 +26,7 @@ final class GarbageCollector: Sendable {
     /// Called for every change of every resource that is collected.
     typealias Observer = @Sendable (APIResource, ResourceMonitor.Change) -> Void
 
-    /// Watches with `watcher`, acts with `client`. While `standby` is on, the collector only
-    /// watches.
+    /// The collector watches with `watcher` and writes with `client`. While `standby` is on, it only watches.
     init(
         watching watcher: KubeClient, client: KubeClient, catalog: ResourceCatalog = .shared,
         standby: Standby? = nil
@@ -58,8 +57,8 @@ final class GarbageCollector: Sendable {
             && verbs.contains("delete")
     }
 
-    /// Runs until the task is cancelled.
-    /// Unless it `collects`, it only keeps the graph for its observers.
+    /// Runs until the task is cancelled. If `collects` is false, the collector only maintains the graph for its
+    /// observers.
     func run(collects: Bool = true) async {
         await withTaskGroup(of: Void.self) { group in
             for monitor in monitors {
@@ -85,7 +84,7 @@ final class GarbageCollector: Sendable {
                 guard try await definitions.next() != nil else { return }
                 while definitions.nextNow() != nil {}
                 let discovery = try await CustomDiscovery(watcher)
-                // A group that does not answer may still have its resources.
+                // Keep monitoring a group that does not answer, because its resources may still exist.
                 let failed = discovery.failedGroups.map(\.group)
                 let unknown = running.keys.filter { failed.contains($0.group) }
                 let found = discovery.resources.filter(Self.isCollected)
@@ -239,7 +238,7 @@ final class GarbageCollector: Sendable {
 
     /// An object as the API server has just returned it.
     ///
-    /// A write that names `version` fails if the object has changed.
+    /// A write that uses `version` as a precondition fails if the object has changed.
     private struct Latest {
         let node: OwnerGraph.Node
         let path: String
@@ -257,17 +256,18 @@ final class GarbageCollector: Sendable {
         return Latest(node: latest, path: path, version: object["metadata"]["resourceVersion"])
     }
 
-    /// Nil unless the server still has this object, with the owners that the graph knows.
+    /// Reads the object from the server. Returns nil if the object is gone or was replaced, or if its owners differ
+    /// from those in the graph.
     ///
-    /// The graph can lag. After `--cascade=orphan`, the graph may show that the owner is gone while
-    /// the object still has its owner reference there. The late event queues the object again.
+    /// The graph can lag. After `--cascade=orphan`, the owner may already be gone from the graph while the object's
+    /// reference to it is still there. When the delayed event arrives, the object is queued again.
     private func confirmed(_ node: OwnerGraph.Node) async throws(Status) -> Latest? {
         if let latest = try await read(node), latest.node.owners == node.owners { return latest }
         RaceActor.current?.report(.objectDiffers)
         return nil
     }
 
-    /// Whether the server has the owner, with that uid.
+    /// Whether the owner exists on the server with the referenced uid.
     private func exists(
         _ owner: OwnerReference, for node: OwnerGraph.Node
     ) async throws(Status) -> Bool {
@@ -280,7 +280,7 @@ final class GarbageCollector: Sendable {
                 "GET", path(resource, NamespacedName(namespace: namespace, name: owner.name)))
             return object["metadata"]["uid"].string == owner.uid
         } catch {
-            // A 404 without the owner's name means that `--runtime-config` has disabled the kind.
+            // If the 404 does not name the owner, then `--runtime-config` has disabled the owner's kind.
             if error.reason == .notFound { return error.details?.name != owner.name }
             throw error
         }
@@ -305,7 +305,7 @@ final class GarbageCollector: Sendable {
     ) async throws(Status) {
         let node = latest.node
         var options: Value = ["kind": "DeleteOptions", "apiVersion": "v1"]
-        // The path has only a name, which a new object may have by the time the request arrives.
+        // The path identifies the object only by name, and a new object may have that name when the request arrives.
         if Safeguard.uidPrecondition.isInPlace {
             options["preconditions"] = ["uid": .string(node.uid)]
             options["preconditions"]["resourceVersion"] = version
@@ -327,7 +327,7 @@ final class GarbageCollector: Sendable {
         }
     }
 
-    /// The resulting watch event triggers the next decision about the object.
+    /// Clears `blockOwnerDeletion`. The resulting watch event triggers the next decision about the object.
     private func unblockOwners(of latest: Latest) async throws(Status) {
         let references = latest.node.owners.map { owner in
             var value = owner.value

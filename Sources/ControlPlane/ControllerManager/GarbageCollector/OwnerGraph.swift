@@ -36,7 +36,7 @@ struct OwnerGraph: Sendable {
     /// The names of all kinds that have ever been added to the graph.
     private var kindNames = NameTable<Bool>()
     private var dependents: [String: Set<String>] = [:]
-    /// How many references with `blockOwnerDeletion` name each owner; owners without any have no entry.
+    /// For each owner, the number of references to it that set `blockOwnerDeletion`. Owners with none have no entry.
     private var blockers: [String: Int] = [:]
 
     func node(_ uid: String) -> Node? { nodes[uid] }
@@ -97,8 +97,8 @@ struct OwnerGraph: Sendable {
         case lookUp([OwnerReference])
     }
 
-    /// Decides what to do with an object. `absent` and `present` are the owners that were looked up
-    /// and found to be missing or to exist.
+    /// Decides what to do with an object. `absent` holds the owners that a lookup did not find, and `present` holds the
+    /// owners that a lookup found.
     ///
     /// Upstream: kubernetes pkg/controller/garbagecollector attemptToDeleteItem.
     func verdict(on uid: String, absent: Set<String>, present: Set<String>) -> Verdict {

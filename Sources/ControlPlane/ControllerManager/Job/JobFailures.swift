@@ -6,7 +6,7 @@ import Simulation
 ///
 /// Upstream: kubernetes pkg/controller/job/backoff_utils.go backoffStore.
 final class JobFailures: Sendable {
-    /// By Job, then by the pod's uid.
+    /// The finish times, keyed by Job and then by pod uid.
     private let ends: Confined<[NamespacedName: [String: SimulatedInstant]]>
 
     init(_ simulation: Simulation) { ends = Confined(simulation, [:]) }

@@ -24,7 +24,7 @@ struct JobIndexes: Sendable {
     private let isLimited: Bool
     private let policy: PodFailurePolicy?
 
-    /// `failed` are the pods that count as failed; `active` those that run.
+    /// `failed` are the pods that count as failed, and `active` are the running pods.
     init(_ job: Job, succeeded: [Pod], failed pods: [Pod], active: [Pod]) {
         completions = job.spec.completions ?? 0
         policy = job.spec.podFailurePolicy
@@ -56,13 +56,13 @@ struct JobIndexes: Sendable {
         count(failures, of: pod).addingOrClamped(count(ignoredFailures, of: pod))
     }
 
-    /// Whether the pod must be kept until its replacement has copied its failure count.
+    /// Whether the pod must be kept until the replacement pod has copied this pod's failure count.
     func isNeeded(_ pod: Pod) -> Bool {
         guard isLimited, let index = pod.jobIndex, !failed.contains(index) else { return false }
         return lastFailed[index]?.metadata.uid == pod.metadata.uid
     }
 
-    /// When an index may be tried again after a failure: after 10 s, doubling with each failure.
+    /// The time at which a failed index may be retried. The delay starts at 10 s and doubles with each failure.
     func retry(of index: Int) -> SimulatedInstant? {
         guard let pod = lastFailed[index], let end = pod.endOfWork else { return nil }
         let pause = Defaults.jobPodBackoff * (1 << min(Self.count(Self.failures, of: pod), 10))

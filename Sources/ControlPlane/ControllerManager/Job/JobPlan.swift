@@ -19,12 +19,12 @@ struct JobPlan: Sendable {
     private let terminating: Int
     /// Nil unless the Job is indexed.
     private let indexes: JobIndexes?
-    /// Finished pods that still have the tracking finalizer. They must be counted and then released.
+    /// Finished pods that still have the tracking finalizer. They must be counted, and then lose the finalizer.
     let ended: [Pod]
     /// Whether failed pods are kept until their replacements have copied the failure count.
     private let isWithholding: Bool
     private let tracking: JobTracking
-    /// The time until the next reconcile that no watch event would trigger.
+    /// The delay before the Job must be reconciled again even without a watch event.
     private(set) var nextLook: Duration?
     private var created = 0
     private var deleted: [Pod] = []
@@ -33,7 +33,7 @@ struct JobPlan: Sendable {
         var job: Job
         var creations: [Pod] = []
         var deletions: [Pod] = []
-        /// Whether the pods to delete should not be counted as failed.
+        /// Whether the pods in `deletions` are exempt from being counted as failed.
         var isBlameless = true
     }
 
@@ -50,7 +50,7 @@ struct JobPlan: Sendable {
         succeeded = pods.filter { $0.status.phase == "Succeeded" }
         let countsLeaving = job.spec.podReplacementPolicy != "Failed"
         let failed = pods.filter { pod in
-            // A pod whose deletion must not count as a failure had its finalizer removed first.
+            // If a deletion must not count as a failure, the controller removes the pod's finalizer beforehand.
             if pod.metadata.isBeingDeleted, !isTracked(pod) { return false }
             return pod.status.phase == "Failed"
                 || countsLeaving && pod.metadata.isBeingDeleted && !pod.isTerminal
@@ -113,8 +113,8 @@ struct JobPlan: Sendable {
         return ("FailedIndexes", "Job has failed indexes")
     }
 
-    /// Whether container restarts exceed the back-off limit. They count as failures with
-    /// `restartPolicy: OnFailure`.
+    /// Whether container restarts exceed the back-off limit. With `restartPolicy: OnFailure`, each restart counts as a
+    /// failure.
     private var restartsExceeded: Bool {
         guard job.spec.template.spec.restartPolicy == "OnFailure" else { return false }
         let restarts = active.flatMap(\.status.containerStatuses).reduce(0) { $0 + $1.restartCount }
@@ -215,7 +215,7 @@ struct JobPlan: Sendable {
         return false
     }
 
-    /// When the back-off after the last failure ends. It starts at 10 s and doubles with each failure.
+    /// When the back-off after the last failure ends. The back-off starts at 10 s and doubles with each failure.
     private var lastRetry: SimulatedInstant? {
         let failures = failed.filter { $0.status.phase == "Failed" }.compactMap(\.endOfWork)
         let ends = (earlierFailures + failures).sorted()
@@ -253,8 +253,8 @@ struct JobPlan: Sendable {
 
     // MARK: - What to say
 
-    /// The status after the work is done. Finished pods are listed as uncounted, or are counted if
-    /// their finalizers have been removed (`isReleased`).
+    /// The Job's status after the plan is carried out. Finished pods are listed as uncounted. If `isReleased`
+    /// is true, the pods' finalizers have been removed, so the pods are added to the counters instead.
     func status(isReleased: Bool = false) -> JobStatus {
         var status = job.status
         var tracking = tracking
@@ -325,7 +325,7 @@ struct JobPlan: Sendable {
 }
 
 extension JobPlan {
-    /// Adds the counts that the plan is based on to the current reconcile.
+    /// Records the plan's pod counts in the history of the current reconcile.
     func record(in history: History) {
         history.found(
             "pods: \(active.count) active, \(succeeded.count) succeeded, \(failed.count) failed")

@@ -27,7 +27,7 @@ extension PodFailurePolicy {
 }
 
 extension PodFailurePolicyExitCodes {
-    /// The container that exited with one of these codes. Exit code 0 never matches.
+    /// A message about the first container whose exit code matches this rule. Exit code 0 never matches.
     fileprivate func cause(in pod: Pod) -> String? {
         let statuses = pod.status.containerStatuses + pod.status.initContainerStatuses
         for container in statuses where containerName.map({ $0 == container.name }) ?? true {
@@ -54,7 +54,7 @@ extension PodFailurePolicyRule {
 }
 
 extension SuccessPolicy {
-    /// Why these successes are enough; nil if they are not.
+    /// Explains why the succeeded indexes satisfy the success policy; nil if they do not.
     ///
     /// Upstream: kubernetes pkg/controller/job/success_policy.go.
     func satisfaction(by succeeded: Set<Int>) -> String? {

@@ -17,7 +17,7 @@ struct JobReconciler: Reconciler {
     /// The client for deleting Jobs whose time to live has expired; nil if that is disabled.
     /// Upstream has a separate controller for this.
     let ttlClient: KubeClient?
-    /// Indexed by Job name, because the pods of a deleted Job must still have their finalizers removed.
+    /// The pods, indexed by Job name so that their finalizers can be removed even after the Job is deleted.
     let podsByJob: InformerIndex<Pod>
 
     static func start(
@@ -70,9 +70,9 @@ struct JobReconciler: Reconciler {
     }
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
-        // A finished pod counts while it has its finalizer, and afterwards through the Job's
-        // status. If the cache has the updated pod but the old Job, the pod is not counted at all,
-        // so the work would run a second time.
+        // While a finished pod has its finalizer, the pod itself is counted. Afterwards, the Job's
+        // status counts it. If the cache had the updated pod but the old Job, the pod would not be
+        // counted at all, and its work would run a second time.
         guard ownWrites.admitsSync(of: name) else { return .done }
         let found = informers.jobs.get(name)
         let named = podsByJob[name.description]
@@ -125,7 +125,7 @@ struct JobReconciler: Reconciler {
 
     // MARK: - Pods
 
-    /// Returns the first error, so that the status can still be written.
+    /// Returns the first error instead of throwing it, so that the caller can still write the status.
     private func carryOut(_ plan: inout JobPlan) async throws(Status) -> Status? {
         let work = plan.work()
         let job = work.job

@@ -1,6 +1,6 @@
 import API
 
-/// Counts each finished pod of a Job exactly once, even if a component crashes in between.
+/// Counts each finished pod of a Job exactly once, even if a component crashes between the steps.
 ///
 /// ```
 ///   pod ends, has the finalizer ──▶ its uid in status.uncountedTerminatedPods   (first write)
@@ -16,7 +16,7 @@ struct JobTracking: Sendable {
 
     private(set) var succeeded: Int
     private(set) var failed: Int
-    /// Uids, in the order in which they were noted.
+    /// The pods' uids, in the order in which they were recorded.
     private(set) var uncountedSucceeded: [String]
     private(set) var uncountedFailed: [String]
 

@@ -3,15 +3,15 @@ import Simulation
 
 /// What is left in a namespace that is being emptied.
 struct NamespaceContent: Sendable {
-    /// How many objects of each resource: `configmaps.` or `deployments.apps`.
+    /// The number of remaining objects per resource. The keys look like `configmaps.` or `deployments.apps`.
     private(set) var remaining: [String: Int] = [:]
     /// How many objects wait for each finalizer.
     private(set) var finalizers: [String: Int] = [:]
     /// The API server's errors for content that could not be deleted.
     private(set) var failures: [String] = []
-    /// The API groups that do not answer, and so may have objects in the namespace: `metrics.k8s.io/v1beta1`.
+    /// The API groups that do not answer, such as `metrics.k8s.io/v1beta1`. Their objects may still exist.
     private(set) var undiscovered: [String] = []
-    /// How long it may take until the rest is gone.
+    /// The estimated time until the remaining objects are gone.
     private(set) var estimate = Duration.zero
 
     var isEmpty: Bool { remaining.isEmpty && failures.isEmpty && undiscovered.isEmpty }

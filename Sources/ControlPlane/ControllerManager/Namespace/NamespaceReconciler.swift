@@ -58,7 +58,7 @@ struct NamespaceReconciler: Reconciler {
         return .done
     }
 
-    /// Deletes the pods first, so that the objects that they use are not removed while they run.
+    /// Deletes the pods first, so that a running pod never loses an object that it uses.
     private func deleteContent(of namespace: String) async throws(Status) -> NamespaceContent {
         var left = NamespaceContent()
         let discovery = try await CustomDiscovery(client)
@@ -94,7 +94,7 @@ struct NamespaceReconciler: Reconciler {
             let after = try await client.value("GET", path)
             left.add(after["items"].array ?? [], of: resource)
         } catch {
-            // A resource that this server does not serve holds nothing.
+            // If the server does not serve the resource, there is nothing to delete.
             if error.code != 404, error.code != 405 { left.fail(error) }
         }
     }
@@ -124,7 +124,7 @@ struct NamespaceReconciler: Reconciler {
 }
 
 extension [NamespaceCondition] {
-    /// Sets the condition of this type; its time changes only with its status.
+    /// Sets the condition of this type. Its transition time changes only if its status changes.
     fileprivate mutating func put(_ condition: NamespaceCondition, at time: String) {
         var condition = condition
         guard let index = firstIndex(where: { $0.type == condition.type }) else {

@@ -81,7 +81,7 @@ struct NodeHealth: Sendable {
             effect: "NoSchedule", in: node, now: now)
     }
 
-    /// The `NoExecute` taint that the node has for not being ready; nil for none.
+    /// The key of the `NoExecute` taint that marks the node as not ready; nil if the node has no such taint.
     static func evictingTaint(of node: Node) -> String? {
         node.spec.taints.first {
             $0.effect == "NoExecute" && [notReady, unreachable].contains($0.key)

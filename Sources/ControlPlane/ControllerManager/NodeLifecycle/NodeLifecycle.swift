@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Monitors nodes: marks those without heartbeats, taints them, and marks their pods not ready.
+/// Monitors nodes. If a node's heartbeats stop, marks it as Unknown, taints it, and marks its pods not ready.
 ///
 /// ```
 ///  lease renewed ──50 s of silence──▶ Ready=Unknown ──▶ taints unreachable ──▶ pods Ready=False
@@ -63,8 +63,7 @@ final class NodeLifecycle: Sendable {
                 }
             }
             forgetGone()
-            // Wait briefly, so that the `NoSchedule` taints, which follow the conditions at once,
-            // are written first.
+            // Wait briefly, so that the `NoSchedule` taints are written first. They follow conditions without delay.
             do { try await simulation.sleep(for: Defaults.nodeEvictionPeriod) } catch {
                 return .undecided
             }
@@ -149,7 +148,7 @@ final class NodeLifecycle: Sendable {
             if wanted == present { continue }
             if wanted != nil, present == nil {
                 let zone = ZoneEvictions.zone(of: node)
-                // The zone's rate limit depends on the time.
+                // The zone's rate limit depends on the time, so this pass must not be skipped.
                 Routine.pass?.preventSkipping()
                 if !evictions.value.takeEviction(in: zone, now: now) { wanted = nil }
             }

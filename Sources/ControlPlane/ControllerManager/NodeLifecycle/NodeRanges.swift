@@ -7,8 +7,8 @@ import Simulation
 /// ```
 ///   10.244.0.0/16 ──▶ server4-master 10.244.0.0/24, server5-node1 10.244.1.0/24, ...
 /// ```
-/// The network plugin need not use it: ours, like Calico, takes its own blocks from the same pool
-/// (`IPAM`).
+/// The network plugin need not use this range. Like Calico, Kubarium's plugin allocates its own blocks from the same
+/// pool (see `IPAM`).
 ///
 /// Differs: no event is recorded when no pod CIDR is left for a node.
 /// Upstream: kubernetes pkg/controller/nodeipam/ipam/range_allocator.go.
@@ -18,7 +18,7 @@ struct NodeRanges: Reconciler {
     let ranges: [String]
     /// The ranges assigned so far, by node. The cached nodes may not show them yet.
     let given: Confined<[String: String]>
-    /// The ranges that no node has, highest first; nil when they must be worked out again.
+    /// The unassigned ranges, highest first; nil when they must be recomputed.
     let free: Confined<[String]?>
 
     static func start(

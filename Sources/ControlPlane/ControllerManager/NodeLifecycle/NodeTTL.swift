@@ -2,8 +2,8 @@ import API
 import Client
 import Simulation
 
-/// Annotates nodes with how many seconds their kubelets may cache a Secret or a ConfigMap; the
-/// larger the cluster, the longer.
+/// Annotates nodes with the number of seconds for which their kubelets may cache a Secret or a ConfigMap. The TTL grows
+/// with the size of the cluster.
 ///
 /// The nodes' TTL annotation has no hysteresis: it changes each time the cluster's size
 /// crosses a boundary.
@@ -13,7 +13,7 @@ struct NodeTTL: Reconciler {
     let client: KubeClient
 
     static let annotation = "node.alpha.kubernetes.io/ttl"
-    /// Pairs of a maximum node count and the TTL for clusters up to that size. Unit: seconds.
+    /// Pairs of a maximum node count and the TTL in seconds for clusters up to that size.
     private static let steps = [(100, 0), (500, 15), (1000, 30), (2000, 60), (Int.max, 300)]
 
     static func start(

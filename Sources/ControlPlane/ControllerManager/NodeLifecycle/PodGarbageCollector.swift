@@ -2,8 +2,8 @@ import API
 import Client
 import Simulation
 
-/// The pod garbage collector: deletes pods whose node is gone, terminating pods that never got a
-/// node or whose node is out of service, and the oldest finished pods when there are too many.
+/// The pod garbage collector. It deletes pods whose node is gone. It deletes a terminating pod if the pod was never
+/// scheduled or its node is out of service. It also deletes the oldest finished pods when there are too many.
 ///
 /// Upstream: kubernetes pkg/controller/podgc/gc_controller.go.
 struct PodGarbageCollector: Sendable {
@@ -29,7 +29,7 @@ struct PodGarbageCollector: Sendable {
         }
     }
 
-    /// In a race, a round is also due after each event, so that no move has to wait for the clock.
+    /// During a race, each event also triggers a round, so that no move has to wait for the clock.
     private func run(as actor: RaceActor) async {
         let reasons = Mailbox<Void>(client.simulation)
         informers.pods.onChange { _ in reasons.send(()) }
@@ -50,10 +50,10 @@ struct PodGarbageCollector: Sendable {
         }
     }
 
-    /// Makes one round, and returns the names of the nodes that have pods but do not exist.
+    /// Runs one round of collection. Returns the names of the missing nodes that pods still refer to.
     ///
-    /// A node must be missing for two rounds, so that a new node whose event is late does not count
-    /// as deleted.
+    /// A node must be missing for two rounds, so that a new node whose event is late is not
+    /// mistaken for a deleted node.
     private func collect(suspecting suspects: Set<String>) async -> Set<String> {
         let pods = informers.pods.list()
         for pod in Self.surplus(of: pods, threshold: threshold) { await remove(pod) }
@@ -99,15 +99,15 @@ struct PodGarbageCollector: Sendable {
 
     /// Whether the pods of a node are known to have stopped, although its kubelet cannot report that.
     ///
-    /// A silent node may still run its pods. With the taint, an administrator states that they have
-    /// stopped.
+    /// A silent node may still run its pods. An administrator sets the out-of-service taint to declare that the pods
+    /// have stopped.
     private static func isOutOfService(_ node: Node) -> Bool {
         let isSilent = node.status[condition: "Ready"]?.status != "True"
         let isFenced = node.spec.taints.contains { $0.key == "node.kubernetes.io/out-of-service" }
         return Safeguard.fencing.isInPlace ? isSilent && isFenced : isSilent
     }
 
-    /// Marks the pod Failed for clients that wait for it to end, since no kubelet will do so.
+    /// Marks the pod as Failed, because no kubelet will do so and clients may be waiting for the pod to end.
     private func fail(_ pod: Pod, with changes: Value) async -> Pod {
         if pod.isTerminal { return pod }
         var patch = changes

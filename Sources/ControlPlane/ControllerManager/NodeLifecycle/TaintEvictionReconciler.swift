@@ -2,14 +2,14 @@ import API
 import Client
 import Simulation
 
-/// Deletes pods that do not, or no longer, tolerate a `NoExecute` taint of their node.
+/// Deletes a pod if its node has a `NoExecute` taint and the pod's toleration for it is missing or has expired.
 ///
 /// Upstream: kubernetes pkg/controller/tainteviction/taint_eviction.go.
 struct TaintEvictionReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
     let events: EventRecorder
-    /// For each pod that tolerates its node's taints only temporarily, when that period began. Keyed by uid.
+    /// The start of the toleration period, by pod uid, for pods that tolerate their node's taints only temporarily.
     let waiting: Confined<[String: SimulatedInstant]>
 
     static func start(

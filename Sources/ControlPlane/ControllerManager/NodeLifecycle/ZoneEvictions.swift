@@ -4,10 +4,10 @@ import Simulation
 /// Limits the rate at which pods are evicted from not-ready nodes, per zone.
 ///
 /// ```
-///   of a zone's nodes are not ready     state                rate
-///   fewer than 55 %, or at most two     normal               a node each 10 s
-///   55 % or more, and three at least    partial disruption   a node each 100 s; none of 50 or fewer
-///   all                                 full disruption      a node each 10 s
+///   not-ready nodes in the zone         state                eviction rate
+///   fewer than 55 %, or at most two     normal               one node per 10 s
+///   at least 55 % and at least three    partial disruption   one node per 100 s; none if the zone has 50 or fewer
+///   all                                 full disruption      one node per 10 s
 ///   all, in all zones                   full disruption      none
 /// ```
 /// If no node is ready, the control plane has probably lost its own network connection, so no pods
@@ -22,14 +22,14 @@ struct ZoneEvictions: Sendable {
         case none
         /// No node is ready any more.
         case stopsAll
-        /// The first node is ready again.
+        /// A node is ready again, after a period in which no node was ready.
         case resumes
     }
 
     private struct Zone {
         /// Nil until the first check of all nodes.
         var state: ZoneState?
-        /// Nil while nothing may be evicted.
+        /// The minimum time between two evictions; nil while evictions are stopped.
         var interval: Duration? = Defaults.evictionInterval
         var nextEviction: SimulatedInstant
     }
@@ -82,8 +82,8 @@ struct ZoneEvictions: Sendable {
         }
     }
 
-    /// Whether the rate limit allows evicting from one more node of this zone now. If so, the
-    /// eviction is counted.
+    /// Whether the rate limit allows evicting from one more node of this zone now. If so, records
+    /// the eviction.
     mutating func takeEviction(in zone: String, now: SimulatedInstant) -> Bool {
         guard let interval = zones[zone]?.interval, let next = zones[zone]?.nextEviction,
             next <= now

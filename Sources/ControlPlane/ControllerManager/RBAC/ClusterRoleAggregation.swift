@@ -41,7 +41,7 @@ struct ClusterRoleAggregation: Reconciler {
         return .done
     }
 
-    /// The rules in the order of the selectors and of the roles' names, each once.
+    /// The aggregated rules without duplicates, ordered by selector and then by role name.
     private func gathered(for role: ClusterRole) -> [Value] {
         let selectors = role.value["aggregationRule"]["clusterRoleSelectors"].array ?? []
         var rules: [Value] = []

@@ -49,7 +49,7 @@ enum ReplicaSetPlan {
             .flatMap { Int($0) } ?? 0
     }
 
-    /// Computes the status. `wanted` is how many pods were missing (or, negative, too many).
+    /// Computes the status. `wanted` is the number of missing pods; it is negative if there were too many pods.
     static func status<Owner: Replicating>(
         of set: Owner, pods: [Pod], failure: Status?, wanted: Int, now: SimulatedInstant
     ) -> ReplicaSetStatus {

@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Keeps as many pods of its template as a ReplicaSet (or a ReplicationController) asks for.
+/// Maintains the desired number of pods for a ReplicaSet or a ReplicationController.
 ///
 /// Upstream: kubernetes pkg/controller/replicaset/replica_set.go, and pkg/controller/replication,
 /// which wraps the ReplicaSet controller.
@@ -54,7 +54,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             if pod.metadata.isBeingDeleted { expectations.deletionSeen(name, pod) }
             queue.add(name)
         } else if !pod.metadata.isBeingDeleted {
-            // An orphan: any set whose selector matches may adopt it.
+            // The pod is an orphan, so any set whose selector matches may adopt it.
             for name in sets.selecting(pod.metadata) { queue.add(name) }
         }
         if case .updated(let old, _) = change { queue.addController(of: old, Owner.self) }

@@ -5,11 +5,11 @@ import Client
 protocol Replicating: APIObject {
     var spec: ReplicaSetSpec { get }
     var status: ReplicaSetStatus { get set }
-    /// Its controller's name in Events.
+    /// The controller name that Events about this kind show.
     static var controllerName: String { get }
-    /// Whether its status counts terminating pods.
+    /// Whether the status of this kind has a count of terminating pods.
     static var countsTerminating: Bool { get }
-    /// Whether its controller skips a sync while a cache is older than its last write.
+    /// Whether the controller skips syncs until its last write has reached its caches.
     static var awaitsOwnWrites: Bool { get }
     static func informer(in informers: Informers) -> Informer<Self>
     static func byController(in informers: Informers) -> ControllerIndex<Self>

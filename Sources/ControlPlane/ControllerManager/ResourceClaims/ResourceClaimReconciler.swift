@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// The template from which each pod gets its own ResourceClaim for devices.
+/// A template that is used to create a separate ResourceClaim for each pod.
 struct ResourceClaimTemplate: APIObject {
     static let resource = GroupVersionResource(
         group: "resource.k8s.io", version: "v1", resource: "resourceclaimtemplates")
@@ -25,10 +25,10 @@ struct ResourceClaimReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
     let events: EventRecorder
-    /// By the names of their controller and of the pods that they are reserved for.
+    /// The claims, indexed both by their controlling owner and by each pod that they are reserved for.
     let claimsByPod: InformerIndex<ResourceClaim>
 
-    /// The annotation that records the pod's name for a claim that was created from a template.
+    /// The annotation on a generated claim. Its value is the name that the pod's spec uses for the claim.
     private static let podClaimName = "resource.kubernetes.io/pod-claim-name"
 
     static func start(
@@ -132,7 +132,7 @@ struct ResourceClaimReconciler: Reconciler {
         return try await client.create(claim)
     }
 
-    /// The name prefix for a claim. If it is too long, both names are shortened so that both stay
+    /// The name prefix for a claim. If it is too long, both `pod` and `claim` are shortened, so that each stays
     /// recognizable.
     private static func prefix(_ pod: String, _ claim: String) -> String {
         let limit = 63 - 5 - 2

@@ -2,8 +2,7 @@ import API
 import Client
 import Encoding
 
-/// Fills in Secrets that ask for the token of a service account, and removes those whose account is
-/// gone.
+/// Fills in the token of each service account token Secret, and deletes such a Secret if its account is gone.
 ///
 /// ```
 ///   type: kubernetes.io/service-account-token           data: ca.crt, namespace, token

@@ -52,7 +52,7 @@ struct StatefulSetPlan {
 
     private func isNew(_ pod: Pod) -> Bool { pod.metadata.label(Self.hashLabel) == update }
 
-    /// Everything that can be done at once.
+    /// All steps that can be taken now.
     func steps() -> [Step] {
         var steps: [Step] = []
         for ordinal in set.ordinals {

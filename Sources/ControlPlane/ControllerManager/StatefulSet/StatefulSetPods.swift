@@ -47,8 +47,7 @@ extension StatefulSet {
         }
     }
 
-    /// The claim of `pod` with the owner that the retention policy requires; nil if it has it
-    /// already.
+    /// Returns the pod's claim with the owner that the retention policy requires; nil if the owner is already correct.
     ///
     /// ```
     ///   whenDeleted: Delete    owned by the set

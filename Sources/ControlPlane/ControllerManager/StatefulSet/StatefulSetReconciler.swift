@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Keeps the pods of a StatefulSet: numbered, in order, each with its claims.
+/// Maintains the pods of a StatefulSet in ordinal order, each with its own claims.
 ///
 /// Upstream: kubernetes pkg/controller/statefulset.
 struct StatefulSetReconciler: Reconciler {
@@ -80,7 +80,7 @@ struct StatefulSetReconciler: Reconciler {
             ? .requeue(after: .seconds(set.minReadySeconds)) : .done
     }
 
-    /// The current revision, which the pods had so far, and the update revision, which they should get.
+    /// Returns the current revision (the template before the update) and the update revision (the desired template).
     private func revisions(
         of set: StatefulSet, _ pods: [Pod]
     ) async throws(Status) -> (current: ControllerRevision, update: ControllerRevision) {

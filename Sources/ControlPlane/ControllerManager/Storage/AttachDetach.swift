@@ -3,7 +3,7 @@ import Client
 import Encoding
 import Simulation
 
-/// Keeps one VolumeAttachment for each CSI volume and each node whose pods use it.
+/// Keeps one VolumeAttachment for each pair of a CSI volume and a node whose pods use that volume.
 ///
 /// Upstream: kubernetes pkg/controller/volume/attachdetach/reconciler.
 /// Differs: nodes list neither `volumesInUse` nor `volumesAttached`. A volume counts as unmounted when its pods are gone
@@ -14,9 +14,9 @@ struct AttachDetach: Reconciler {
     let attachmentsByVolume: InformerIndex<VolumeAttachment>
     let client: KubeClient
     let events: EventRecorder
-    /// Since when each attachment, by name, has waited for its node to unmount the volume.
+    /// The time at which each attachment began to wait for its node to unmount the volume. Keyed by name.
     let waitingSince: Confined<[String: SimulatedInstant]>
-    /// The `renewTime` that the node's Lease had when a running pod was deleted by force. The key is the attachment's name.
+    /// The `renewTime` of the node's Lease at the moment a running pod was force-deleted. Keyed by attachment name.
     let leaseAtForcedDeletion: Confined<[String: String]>
 
     static func start(_ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>) {
@@ -65,8 +65,8 @@ struct AttachDetach: Reconciler {
         do { try await attachments.waitUntilSynced() } catch { return .done }
         let pods = users(of: name.name)
         let existing = attachmentsByVolume[name.name]
-        // Leave an attachment alone if its volume is unknown or is not a CSI volume, or if its name
-        // is not the one that this controller would give it.
+        // Manage an attachment only if its volume is a known CSI volume, and the attachment has the
+        // name that this controller would give it.
         guard let volume = informers.volumes.get(name), let source = volume.csi else {
             return .done
         }
@@ -111,7 +111,7 @@ struct AttachDetach: Reconciler {
 
     /// Records the node's last heartbeat if `pod` was deleted by force.
     ///
-    /// A kubelet reports a pod's end before it removes the pod, so a pod that still runs was deleted by force.
+    /// A kubelet reports that a pod has ended before removing it, so a pod removed while running was force-deleted.
     private func noteDeletion(of pod: Pod, using volume: String) {
         let status: Value = pod.value["status"] ?? [:]
         let runsInitContainer = status.list("initContainerStatuses").contains {
@@ -141,8 +141,8 @@ struct AttachDetach: Reconciler {
         leaseAtForcedDeletion.value[attachment.metadata.name] = nil
     }
 
-    /// A node that is silent or not Ready may still write to the volume. It keeps the volume for six minutes, unless an
-    /// administrator has marked it as out of service.
+    /// A node that is silent or not Ready may still write to the volume. The volume therefore stays attached for six
+    /// minutes, unless an administrator has marked the node as out of service.
     private func mayDetach(_ attachment: VolumeAttachment) -> Bool {
         if let node = informers.nodes.get(name: attachment.nodeName),
             (node.status[condition: "Ready"]?.status == "True" && !isSilent(attachment))

@@ -41,7 +41,7 @@ struct AttributesClassProtection: Reconciler {
         return .done
     }
 
-    /// The classes that a claim or a volume uses, requests, or is being changed to.
+    /// The current, requested and in-progress target classes of a claim or a volume.
     private static func classes(of object: Value) -> Set<String> {
         let status = object["status"]
         return Set(

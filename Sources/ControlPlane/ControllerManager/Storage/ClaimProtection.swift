@@ -34,7 +34,7 @@ struct ClaimProtection: Reconciler {
         guard let claim = claims.get(name), claim.metadata.isBeingDeleted,
             claim.metadata.finalizers.contains(Self.finalizer)
         else { return .done }
-        // A pod without a node will not get one: the scheduler rejects claims being deleted.
+        // Ignore unscheduled pods: the scheduler does not place a pod whose claim is being deleted.
         let isUsed = podsByClaim[name.description].contains { $0.spec.nodeName != nil }
         guard !isUsed else { return .done }
         try await ProtectionFinalizer.remove(Self.finalizer, from: claim, client)

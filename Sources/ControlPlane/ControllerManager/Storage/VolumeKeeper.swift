@@ -49,8 +49,8 @@ struct VolumeKeeper: Reconciler {
         try await client.updateStatus(volume)
     }
 
-    /// Clears `claimRef` if the controller bound the volume. If a user set it, clears only its uid
-    /// and version.
+    /// Makes the volume Available. If the controller set `claimRef`, clears the whole field. If a user set it, clears
+    /// only its `uid` and `resourceVersion`.
     private func free(_ volume: PersistentVolume) async throws(Status) {
         var freed = volume
         let key = PersistentVolumeClaim.boundByController

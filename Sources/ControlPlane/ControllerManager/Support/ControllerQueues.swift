@@ -3,7 +3,7 @@ import Client
 import Encoding
 import Simulation
 
-/// The work queues of all running controllers, and the switches that make a controller stand by.
+/// The work queues of all running controllers, and the switches that put a controller on standby.
 ///
 /// Upstream: kubernetes component-base/metrics/prometheus/workqueue/metrics.go.
 final class ControllerQueues: Sendable {
@@ -21,14 +21,14 @@ final class ControllerQueues: Sendable {
         starting = Confined(simulation, nil)
     }
 
-    /// Runs `start`, and records that each loop added meanwhile belongs to the controller `name`.
+    /// Runs `start`. Every control loop that `start` adds is assigned to the controller `name`.
     func addLoops(of name: ControllerName, _ start: () -> Void) {
         starting.value = name
         start()
         starting.value = nil
     }
 
-    /// Adds a loop of the controller that is starting, and returns that controller's standby.
+    /// Registers a loop for the controller that is currently starting, and returns that controller's standby switch.
     func add(_ controller: Controller) -> Standby? {
         queues.value.append((Self.queueName(of: controller.name), controller.queue))
         guard let name = starting.value else { return nil }

@@ -5,12 +5,12 @@ import Client
 ///
 /// Upstream: kubernetes client-go/discovery ServerPreferredResources.
 struct CustomDiscovery {
-    /// The resources of all groups that are not built in, each in the most preferred version that has it.
+    /// The resources of all non-built-in groups. Each resource is listed in its most preferred version.
     private(set) var resources: [APIResource] = []
-    /// The groups that have not answered, such as those of an APIService whose server is down.
+    /// The groups that did not answer, for example because the server behind their APIService is down.
     private(set) var failedGroups: [GroupVersion] = []
 
-    /// Asks the API server about all groups, or `only` one. A group that fails does not hide the others.
+    /// Queries all groups, or just the group named by `only`. If one group fails, the others are still read.
     init(_ client: KubeClient, only: String? = nil) async throws(Status) {
         let groups = try await client.value("GET", "/apis")["groups"].array ?? []
         for group in groups {
@@ -19,7 +19,7 @@ struct CustomDiscovery {
                 continue
             }
             var known: Set<String> = []
-            // Order: the preferred version comes first.
+            // The server lists the preferred version first.
             for version in group["versions"].array ?? [] {
                 let place = GroupVersion(group: name, version: version["version"].string ?? "")
                 do throws(Status) {

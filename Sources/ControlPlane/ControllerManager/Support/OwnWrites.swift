@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Makes a controller skip the sync of an owner while a cache is older than its last write for it.
+/// Makes a controller skip syncing an owner until the controller's last write for that owner has reached the caches.
 ///
 /// ```
 ///   create a pod for web   the answer has version 12   the cache of pods is at 9
@@ -17,18 +17,18 @@ import Simulation
 /// Differs: a sync that is skipped for an old cache runs as soon as the cache has caught up; upstream
 /// reports an error, and retries with back-off.
 final class OwnWrites: Sendable {
-    /// The version that one resource's cache has reached, and the writes that it does not show yet.
+    /// The version that one resource's cache has reached, and the writes that have not reached the cache yet.
     private struct Progress {
         var listVersion = 0
-        /// The version of the last event since the list, by namespace. A race holds back the events of
-        /// one namespace, so those of the others can overtake them.
+        /// For each namespace, the version of the last event since the last list request. During a race, the events of
+        /// one namespace are held back, so events of other namespaces can overtake them.
         var eventVersions: [String: Int] = [:]
-        /// The version of each owner's last write, until the cache has reached it.
+        /// The version of each owner's last write. An entry is removed when the cache reaches that version.
         var unseen: [NamespacedName: Int] = [:]
     }
     private let queue: WorkQueue<NamespacedName>
     private let history: History
-    /// By the plural name of the resource.
+    /// The progress of each cache, keyed by the resource's plural name.
     private let caches: Confined<[String: Progress]>
     private let skipped: Confined<Set<NamespacedName>>
 
@@ -43,7 +43,7 @@ final class OwnWrites: Sendable {
         }
     }
 
-    /// Compares the writes to objects of this kind with the cache of `informer`.
+    /// Starts checking whether writes to objects of this kind have reached the cache of `informer`.
     func follow<Kind: APIObject>(_ informer: Informer<Kind>) {
         guard Safeguard.ownWrites.isInPlace else { return }
         let resource = Kind.resource.resource
@@ -56,7 +56,7 @@ final class OwnWrites: Sendable {
         let resource = Kind.resource.resource
         guard let cache = caches.value[resource], let version = Int(answer.metadata.resourceVersion)
         else { return }
-        // The event can arrive before the answer.
+        // The watch event can arrive before the response to the write.
         let reached = max(cache.listVersion, cache.eventVersions[owner.namespace] ?? 0)
         guard version > max(reached, cache.unseen[owner] ?? 0) else { return }
         caches.value[resource]?.unseen[owner] = version
@@ -71,7 +71,7 @@ final class OwnWrites: Sendable {
         return false
     }
 
-    /// Which caches are older than the last writes for `owner`; nil if none is.
+    /// Reports the caches that still lack the last writes for `owner`; nil if all caches are up to date.
     private func remark(on owner: NamespacedName) -> Remark? {
         let behind = caches.value.compactMap { $0.value.unseen[owner] == nil ? nil : $0.key }
         return behind.isEmpty ? nil : .cacheIsBehind(owner: owner.name, resources: behind.sorted())
@@ -90,8 +90,8 @@ final class OwnWrites: Sendable {
         queueSkippedOwners()
     }
 
-    /// A new list ends every wait. It shows the present state, in which the written object may be
-    /// gone, and after a restore of etcd its version can be lower than that of the write.
+    /// Ends all waits after a new list, because the list shows the current state. The written object may already be
+    /// gone. Also, after an etcd restore, the list's version can be lower than the write's version.
     private func listed(_ resource: String, at version: Int) {
         caches.value[resource] = Progress(listVersion: version)
         queueSkippedOwners()

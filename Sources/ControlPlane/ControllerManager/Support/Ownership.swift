@@ -1,14 +1,14 @@
 import API
 import Client
 
-/// Decides which objects a controller owns: adopts orphans and releases those that do not match.
+/// Decides which objects a controller owns: adopts matching orphans, and releases objects that no longer match.
 ///
 /// Upstream: kubernetes pkg/controller/controller_ref_manager.go.
 struct Ownership<Owner: APIObject>: Sendable {
     let client: KubeClient
     let owner: Owner
     let selector: LabelSelector
-    /// Records the adoptions; nil if the controller does not wait for them.
+    /// Records each adoption as a write; nil if the controller does not wait for its cache to show adoptions.
     var ownWrites: OwnWrites?
 
     /// What to do about one object.

@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Creates and deletes pods on behalf of a controller, and records Events about it.
+/// Creates and deletes pods on behalf of a controller, and records Events for these actions.
 ///
 /// Upstream: kubernetes pkg/controller/controller_utils.go RealPodControl.
 struct PodControl: Sendable {
@@ -10,7 +10,7 @@ struct PodControl: Sendable {
     let events: EventRecorder
     let ownWrites: OwnWrites
 
-    /// A pod from `template` that `owner` controls. The API server generates its name.
+    /// Builds a pod from `template`, with `owner` as its controller. The API server generates the pod's name.
     static func pod<Owner: APIObject>(from template: PodTemplateSpec, of owner: Owner) -> Pod {
         var pod = Pod(["apiVersion": "v1", "kind": "Pod"])
         var metadata = ObjectMeta(.object(Object()))

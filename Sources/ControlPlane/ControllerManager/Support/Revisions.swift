@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// A template that a DaemonSet or StatefulSet has had, kept for `rollout undo`.
+/// A current or earlier template of a DaemonSet or StatefulSet, kept for `rollout undo`.
 struct ControllerRevision: APIObject {
     static let resource = GroupVersionResource(
         group: "apps", version: "v1", resource: "controllerrevisions")
@@ -68,8 +68,8 @@ struct Revisions<Owner: RevisionedObject>: Sendable {
         return current
     }
 
-    /// The revision's data with its fields sorted by name, because `kubectl rollout undo` compares
-    /// it as text with the current template.
+    /// The revision's data. Its fields are sorted by name, because `kubectl rollout undo` compares
+    /// the data with the current template as text.
     static func data(of owner: Owner) -> Value {
         var template = owner.template.value
         template["$patch"] = "replace"

@@ -15,7 +15,7 @@ extension EventRecorder {
 }
 
 extension WorkQueue where Name == NamespacedName {
-    /// Queues the owner that controls `object`, if it is of this kind.
+    /// Queues the controlling owner of `object` if the owner is of the kind `Owner`.
     func addController<Owner: APIObject>(of object: some APIObject, _: Owner.Type) {
         guard let reference = object.metadata.controller, reference.kind == Owner.kind,
             GroupVersion(apiVersion: reference.apiVersion).group == Owner.resource.group

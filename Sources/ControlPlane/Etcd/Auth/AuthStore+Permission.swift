@@ -1,4 +1,4 @@
-/// The user behind a log entry: a name, and the auth revision at which it was authenticated.
+/// The user that requested a log entry, and the auth revision at which that user was authenticated.
 struct Author: Sendable, Hashable {
     /// Empty for an unauthenticated caller.
     var name = ""
@@ -10,8 +10,8 @@ struct Author: Sendable, Hashable {
 extension AuthStore {
     /// Whether `author` may read (or write) all of `range`.
     ///
-    /// - Throws: `.userEmpty` for an unauthenticated caller, `.oldAuthRevision` if users or roles
-    ///   changed since, `.permissionDenied`.
+    /// - Throws: `.userEmpty` for an unauthenticated caller, `.oldAuthRevision` if users or roles have changed since
+    ///   the caller was authenticated, or `.permissionDenied`.
     ///
     /// Upstream: etcd server/auth/store.go `isOpPermitted`.
     func check(
@@ -85,7 +85,7 @@ extension AuthStore {
         switch operation {
         case .range(let request): try check(author, may: .read, request.range)
         case .put(let put):
-            // Attaching a key to a lease requires write permission for all keys of that lease.
+            // To attach a key to a lease, the user needs write permission for all keys that already have that lease.
             for key in lessor[put.lease]?.keys.sorted() ?? [] {
                 try check(author, may: .write, .key(key))
             }

@@ -20,7 +20,7 @@ struct AuthStore: Sendable, Hashable {
     }
 
     struct Role: Sendable, Hashable {
-        /// In the order of their keys.
+        /// The permissions, sorted by key.
         var permissions: [Permission] = []
     }
 
@@ -48,7 +48,7 @@ struct AuthStore: Sendable, Hashable {
         case .grantRole(let user, let role):
             guard let present = users[user] else { throw .userNotFound }
             guard role == Self.root || roles[role] != nil else { throw .roleNotFound }
-            // Already granted: nothing changes, not even the auth revision.
+            // The role is already granted, so nothing changes, not even the auth revision.
             if present.roles.contains(role) { return }
             users[user]?.roles.insert(role)
         case .revokeRole(let user, let role): try revokeRole(role, from: user)
@@ -138,7 +138,7 @@ extension Credential {
 }
 
 extension KeyRange {
-    /// The same range as a start key and an end key. A prefix ends at the first key without that prefix.
+    /// Converts a range to a start key and an end key. A prefix range ends at the first later key without the prefix.
     fileprivate init(wireForm range: KeyRange) {
         let (key, rangeEnd) = range.keyAndEnd
         self.init(key: key, rangeEnd: rangeEnd)

@@ -1,7 +1,6 @@
 /// A set of keys, as intervals that neither touch nor overlap.
 ///
-/// Two roles that allow `[a, c)` and `[b, e)` together allow a request for `[a, d)`, which neither
-/// of them does alone.
+/// Roles for `[a, c)` and `[b, e)` together allow a request for `[a, d)`, although neither role alone does.
 ///
 /// Upstream: etcd server/auth/range_perm_cache.go.
 struct KeyIntervals: Sendable {
@@ -13,7 +12,7 @@ struct KeyIntervals: Sendable {
         init(_ range: KeyRange) {
             first = range.lowerBound
             if case .key(let key) = range {
-                // The next key after `key` in the order of bytes.
+                // Appending a zero byte gives the next key in byte order.
                 end = Key(key.bytes + [0])
             } else {
                 end = range.upperBound

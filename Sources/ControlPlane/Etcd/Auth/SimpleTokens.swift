@@ -1,9 +1,9 @@
 import Simulation
 
-/// The tokens issued for passwords, each valid for some minutes after its last use.
+/// The tokens issued after password authentication. Each token is valid for a few minutes after its last use.
 ///
-/// Each member keeps its own table. All members learn of a new token through the log, but a use
-/// extends the token only on the member that served it.
+/// Each member keeps its own table. All members learn of a new token through the log, but using a token extends its
+/// lifetime only on the member that served the request.
 ///
 /// Upstream: etcd server/auth/simple_token.go.
 struct SimpleTokens: Sendable {

@@ -36,7 +36,7 @@ final class CommitMark: Sendable {
             var isNew = true
             do { try ThisComputer.current.write([], to: file, as: .new, mode: 0o600) } catch .exists
             { isNew = false }
-            // Another process may withdraw its mark at this moment.
+            // Another process may delete the file before it is locked here. In that case, try again.
             do {
                 return (isNew, try ThisComputer.current.lock(file.path, waits: false))
             } catch .absent where RealFile(file.path, followsLink: false).status?.kind != .link {}

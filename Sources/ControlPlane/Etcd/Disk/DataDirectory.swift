@@ -2,7 +2,7 @@ import CSQLite
 import SQLite
 import UserFiles
 
-/// A directory with one SQLite database in it, and the mark of what was acknowledged.
+/// A directory that holds one SQLite database and a mark file that records the last acknowledged commit.
 ///
 /// | file | what it is |
 /// | --- | --- |
@@ -17,14 +17,14 @@ import UserFiles
 /// other processes out of the directory while this process runs.
 ///
 /// **Invariants**
-/// 1. A directory that was opened and not written to has the same bytes afterwards, so that a
-///    damaged one can still be examined or repaired: in particular SQLite keeps its log.
-/// 2. Only their owner can read the files.
+/// 1. Opening a directory without writing to it changes no bytes, so that a damaged directory can still be examined or
+///    repaired. In particular, SQLite keeps its log.
+/// 2. The files are readable only by their owner.
 final class DataDirectory: Sendable {
-    /// The database schema and size limit of one kind of data directory.
+    /// The database schema and the size limit for one kind of data directory.
     struct Kind {
         var schema: String
-        /// The number of this layout; a database with another one is refused.
+        /// The version of this layout. A database with a different version is rejected.
         var version: Int
         var maximumPages: Int?
     }
@@ -87,7 +87,7 @@ final class DataDirectory: Sendable {
         }
     }
 
-    /// Makes the files private to their owner: SQLite makes them readable by all.
+    /// Restricts the files to their owner, because SQLite creates them readable by everyone.
     private func restrictFiles() {
         for name in Self.fileNames {
             ThisComputer.current.setMode(of: "\(path)/\(name)", to: 0o600)
@@ -134,8 +134,8 @@ final class DataDirectory: Sendable {
         mark.lock.unlock()
     }
 
-    /// Opens `file` with a write-ahead log. If the file has a log already, closing keeps that log
-    /// unless this process has committed (invariant 1).
+    /// Opens `file` in WAL mode. An existing log is kept on close, so that reading changes nothing
+    /// on disk (invariant 1). After a commit, the log is no longer kept on close.
     private static func openWithLog(_ file: String, maximumPages: Int?) throws -> SQLiteDatabase {
         let hasLog = sizeOfFile(file + "-wal") != nil
         let database = try SQLiteDatabase(path: file)
@@ -162,7 +162,7 @@ final class DataDirectory: Sendable {
         func removeDraft() { remove(["", "-wal", "-journal"].map { draft + $0 }) }
         removeDraft()
         defer { removeDraft() }
-        // SQLite treats an empty file as a new database, and gives its log the same permissions.
+        // SQLite treats an empty file as a new database, and creates the log with that file's permissions.
         try ThisComputer.current.write([], to: RealFile(draft), as: .new, mode: 0o600)
         let database = try SQLiteDatabase(path: draft)
         try database.transaction { connection in
@@ -171,8 +171,8 @@ final class DataDirectory: Sendable {
             try connection.run(script: kind.schema)
             try fill(connection)
         }
-        // Enable the log last, so that all earlier writes are in the main file and opening it
-        // changes nothing.
+        // Enable the log last. All earlier writes are then in the main file, so opening the
+        // database changes nothing.
         try database.withConnection { try $0.run(script: "PRAGMA journal_mode = WAL") }
         database.close()
         try ThisComputer.current.move(draft, to: file, isDurable: true)

@@ -11,7 +11,7 @@ protocol Disk: Sendable {
     func load() throws(EtcdError) -> DiskContents
     /// Writes all of `batch`, or nothing of it.
     func commit(_ batch: DiskBatch) throws(EtcdError)
-    /// The allocated size and the part of it that is in use. Unit: bytes.
+    /// The allocated size and the size in use, in bytes.
     func size() -> (total: Int64, inUse: Int64)
     /// Returns the space of deleted data to the file system.
     func defragment() throws(EtcdError)
@@ -20,7 +20,7 @@ protocol Disk: Sendable {
 
 /// The state of a store, as a disk keeps it.
 struct DiskContents: Sendable {
-    /// The records that the last compaction kept and all later ones, in revision order.
+    /// The records that survived the last compaction, followed by all later records, in revision order.
     var records: [Record] = []
     var leases: [Int64: Int64] = [:]
     var settings = StateSettings()
@@ -38,7 +38,7 @@ struct DiskContents: Sendable {
         header.compactRevision = machine.store.compactRevision
     }
 
-    /// Raises the revision by `amount`, and counts all earlier revisions as compacted.
+    /// Raises the revision by `amount`, and marks all earlier revisions as compacted.
     ///
     /// Upstream: etcd etcdutl/snapshot/v3_snapshot.go `modifyLatestRevision`.
     mutating func bumpRevision(by amount: Int64) {
@@ -52,7 +52,7 @@ struct DiskContents: Sendable {
     }
 }
 
-/// The seed and start time of the simulation that created the data; used to recreate its cluster.
+/// The seed and start time of the simulation that created the data. They are used to recreate the same cluster.
 package struct DiskOrigin: Sendable, Hashable {
     package var seed: UInt64
     package var start: SimulatedInstant

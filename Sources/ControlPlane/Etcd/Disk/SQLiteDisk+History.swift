@@ -2,16 +2,16 @@ package import Simulation
 
 /// What a data directory records about its earlier runs.
 package struct DataDirectoryHistory: Sendable, Hashable {
-    /// When its newest commit was made, by the cluster's clock.
+    /// The time of the newest commit, by the cluster's clock.
     package var newest: SimulatedInstant
-    /// How often etcd has been started on it.
+    /// How many times etcd has been started on this directory.
     package var starts: Int
 }
 
 extension EtcdProcess {
     /// The history of `directory`; nil if nothing was ever written there.
     ///
-    /// Called before the simulation is created, whose clock must not start before the last commit.
+    /// Call it before creating the simulation, because the simulated clock must not start before the last commit.
     ///
     /// - Throws: `.disk` if the directory cannot be used or is damaged.
     package static func history(of directory: String) throws(EtcdError) -> DataDirectoryHistory? {
@@ -27,8 +27,8 @@ extension EtcdProcess {
 
     /// The newest history among all members.
     ///
-    /// - Throws: `.disk` also if a member has lost its directory, because it would no longer know
-    ///   its vote and the entries that it acknowledged.
+    /// - Throws: `.disk`. One cause is a member that has lost its directory: that member would no
+    ///   longer know its vote or the entries that it acknowledged.
     private static func groupHistory(
         of names: [String], below directory: String
     ) throws(EtcdError) -> DataDirectoryHistory? {

@@ -101,7 +101,7 @@ final class SQLiteDisk: Disk {
         try insertHeader(batch.header, into: connection)
     }
 
-    /// Users, roles, alarms and members: small, and written as a whole when they change.
+    /// Writes the users, roles, alarms and members. They are small, so any change rewrites all of them.
     private static func insertSettings(_ settings: StateSettings, into connection: SQLiteConnection)
         throws
     {
@@ -207,7 +207,7 @@ private struct DiskRow {
                 modRevision: main, version: version, lease: lease))
     }
 
-    /// FNV-1a over everything in the row; SQLite itself does not notice a changed byte of a value.
+    /// The FNV-1a hash of the whole row. It is needed because SQLite does not detect a changed byte in a value.
     var computedChecksum: Int64 {
         var hash = FNV1a64()
         for number in [main, sub, isTombstone ? 1 : 0, createRevision, version, lease] {

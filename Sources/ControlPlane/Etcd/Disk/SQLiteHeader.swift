@@ -1,12 +1,12 @@
 import UserFiles
 
-/// The header fields of a SQLite database that identify the program that wrote it.
+/// The SQLite header fields that identify the program that wrote a database.
 ///
 /// ```
 /// 0   "SQLite format 3\0"      60  user_version      68  application_id
 /// ```
-/// Read from the file itself: SQLite would roll back another program's unfinished transaction as
-/// soon as it opens the database.
+/// The fields are read directly from the file, because SQLite would roll back another program's unfinished transaction
+/// as soon as it opens the database.
 ///
 /// Source: SQLite, Database File Format, §1.3.
 struct SQLiteHeader {

@@ -28,7 +28,7 @@ func describe(_ error: any Error, in directory: String) -> EtcdError {
 }
 
 extension EtcdError {
-    /// The error with a message that names the damaged directory, unless its message is already complete.
+    /// Adds the damaged directory to this error's message, unless the message is already complete.
     func naming(_ directory: String) -> EtcdError {
         guard case .disk(let why) = self, !why.hasPrefix("etcd: ") else { return self }
         return .disk("etcd: the data in \(directory) is damaged: \(why)")
@@ -50,10 +50,10 @@ private func sentence(for error: SQLiteError, in directory: String) -> String {
     }
 }
 
-/// Unit: bytes; nil if there is no such file.
+/// The file's size in bytes; nil if there is no such file.
 func sizeOfFile(_ path: String) -> Int? { RealFile(path).status?.size }
 
-/// Makes the directory and those above it, as `mkdir -p`.
+/// Creates the directory and any missing parents, like `mkdir -p`.
 func makeDirectories(_ directory: String) throws(EtcdError) {
     do { if !directory.isEmpty { try PrivateFolder(directory).make() } } catch {
         throw .disk("etcd: cannot create \(directory): \(error.reason)")

@@ -5,7 +5,7 @@ import Simulation
 /// Kubernetes writes Events with leases, so that they vanish after an hour.
 struct Lease: Sendable {
     var id: Int64
-    /// The time to live that a grant or a renewal sets. Unit: seconds.
+    /// The time to live in seconds. A grant or a renewal sets the remaining time to this value.
     var grantedSeconds: Int64
     var expiry: SimulatedInstant
     var keys: Set<Key> = []
@@ -19,7 +19,7 @@ struct Lease: Sendable {
     /// When it was granted or last renewed.
     var start: SimulatedInstant { expiry.advanced(by: .seconds(-grantedSeconds)) }
 
-    /// Unit: whole seconds left, rounded down.
+    /// The remaining time in seconds, rounded down.
     func remaining(at now: SimulatedInstant) -> Int64 {
         now.duration(to: expiry).components.seconds
     }
@@ -27,7 +27,7 @@ struct Lease: Sendable {
 
 /// All leases, with their expiry times and attached keys.
 ///
-/// A pure table: `EtcdProcess` supplies the time, and proposes the revocation of expired leases.
+/// The table has no clock. `EtcdProcess` supplies the time, and proposes the revocation of expired leases.
 ///
 /// Upstream: etcd server/lease/lessor.go.
 struct Lessor: Sendable {
@@ -66,7 +66,7 @@ struct Lessor: Sendable {
     }
 
     /// Resets every lease to its full time to live. A new leader does this, since only the previous
-    /// leader knew when they were renewed.
+    /// leader knew when the leases were renewed.
     mutating func promote(now: SimulatedInstant) {
         for id in leases.keys.sorted() {
             guard let lease = leases[id] else { continue }

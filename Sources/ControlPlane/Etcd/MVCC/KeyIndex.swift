@@ -1,8 +1,8 @@
 /// The history of one key: the revisions at which it was written, grouped by generation.
 ///
-/// A *generation* is one life of the key: it begins with a put and ends with a *tombstone*, the
-/// revision of the delete. The last generation is the present one; it is empty while the key does
-/// not exist. Values are not here but in the `RevisionLog`, under the revision.
+/// A *generation* is one life of the key: it begins with a put and ends with a *tombstone*, the revision of the delete.
+/// The last generation is the present one; it is empty while the key does not exist. The values are stored in the
+/// `RevisionLog`, keyed by revision.
 ///
 /// ```
 ///                    generations
@@ -45,13 +45,13 @@ struct KeyIndex: Sendable {
         restoreTombstone(at: revision)
     }
 
-    /// Like `tombstone`, where compaction has dropped the earlier revisions of the generation.
+    /// Like `tombstone`, but for a generation whose earlier revisions were dropped by compaction.
     mutating func restoreTombstone(at revision: Revision) {
         generations[generations.count - 1].revisions.append(revision)
         generations.append(Generation())
     }
 
-    /// The revision whose value a reader at `main` sees; nil if the key did not exist then.
+    /// The revision of the value that is visible at `main`; nil if the key did not exist then.
     func revision(at main: Int64) -> Revision? {
         for (position, generation) in generations.enumerated().reversed() {
             guard let first = generation.revisions.first, first.main <= main else { continue }
@@ -79,7 +79,7 @@ struct KeyIndex: Sendable {
 }
 
 extension KeyIndex: CustomStringConvertible {
-    /// The generations as the example above draws them.
+    /// The generations, formatted as in the example above.
     var description: String {
         generations.enumerated().map { position, generation in
             let isOver = position < generations.count - 1
@@ -93,7 +93,7 @@ extension KeyIndex: CustomStringConvertible {
 
 /// One life of a key, from its creation to its deletion.
 struct Generation: Sendable {
-    /// In ascending order; if the life is over, the last one is the tombstone.
+    /// The revisions in ascending order. If the key was deleted, the last one is the tombstone.
     var revisions: [Revision] = []
 
     /// The position of the newest revision that is not after `main`.

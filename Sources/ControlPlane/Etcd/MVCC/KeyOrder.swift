@@ -1,7 +1,7 @@
 extension Key {
     /// Whether the key comes before `other`, byte by byte.
     ///
-    /// The same as `<`, over buffers: the index compares keys some fifteen times for each lookup.
+    /// This is equivalent to `<`, but works on raw buffers because the index compares about fifteen keys per lookup.
     func precedes(_ other: Key) -> Bool {
         bytes.withUnsafeBufferPointer { left in
             other.bytes.withUnsafeBufferPointer { right in
@@ -24,9 +24,9 @@ extension Key {
         }
     }
 
-    /// The first key after all those that begin with this one; nil if there is none.
+    /// The first key that sorts after every key with this prefix; nil if there is none.
     ///
-    /// `/registry/pods/` ends at `/registry/pods0`, since `0` follows `/`.
+    /// For example, the result for `/registry/pods/` is `/registry/pods0`, because `0` follows `/`.
     package var prefixEnd: Key? {
         var end = bytes
         while let last = end.last {
@@ -74,7 +74,7 @@ extension KeyRange {
         switch self {
         case .key(let key): key.bytes.isEmpty
         case .between(let first, _), .from(let first): first.bytes.isEmpty
-        // etcd's client sends a zero byte for an empty prefix: all keys.
+        // An empty prefix is valid: etcd's client sends it as a zero byte, which selects all keys.
         case .prefix, .all: false
         }
     }

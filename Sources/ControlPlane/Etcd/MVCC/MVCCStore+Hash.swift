@@ -1,14 +1,14 @@
 import Encoding
 
 extension MVCCStore {
-    /// The hash of all uncompacted writes up to `main`. It equals a real etcd's hash for the same
-    /// history.
+    /// The hash of all uncompacted writes up to `main`. A real etcd computes the same hash for the
+    /// same history.
     ///
     /// Writes up to the compaction revision are included only if a reader at `main` can see them.
-    /// Another member may already have dropped those that were overwritten.
+    /// Another member may already have dropped the writes that were overwritten.
     ///
     /// Members that have applied the same log and compacted up to the same revision have the same
-    /// hash; if not, one of them is corrupt.
+    /// hash. If the hashes differ, one member is corrupt.
     ///
     /// Upstream: etcd server/storage/mvcc/hash.go `kvHasher`, server/storage/mvcc/revision.go.
     func hash(at main: Int64) -> UInt32 {
@@ -21,7 +21,7 @@ extension MVCCStore {
             {
                 continue
             }
-            // Other versions of etcd drop the tombstone of the compaction's own revision.
+            // Skip a tombstone at the compaction revision, because other versions of etcd drop it.
             if record.isTombstone, record.revision.main == compactRevision { continue }
             crc.combine(record.backendKey)
             crc.combine(record.backendValue)

@@ -45,7 +45,7 @@ extension MVCCStore {
         return response
     }
 
-    /// The first `limit` keys of the range, and how many there are.
+    /// Returns the first `limit` keys of the range, and the total number of keys in it.
     private func collect(
         _ request: RangeRequest, at main: Int64, limit: Int
     ) -> (keyValues: [KeyValue], count: Int) {
@@ -64,7 +64,7 @@ extension MVCCStore {
 }
 
 extension RangeRequest {
-    /// Whether the answer depends on more than the first keys.
+    /// Whether the result depends on all keys in the range, and not only on the first `limit` keys.
     fileprivate var needsEveryKey: Bool {
         sortOrder != .none || sortTarget != .key || !modRevisions.isOpen || !createRevisions.isOpen
     }

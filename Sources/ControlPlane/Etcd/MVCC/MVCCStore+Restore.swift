@@ -1,7 +1,7 @@
 import Simulation
 
 extension EtcdStateMachine {
-    /// The state as it was when `contents` was written.
+    /// Restores the state that was saved in `contents`.
     ///
     /// - Throws: `.disk` if the contents contradict themselves.
     init(restoring contents: DiskContents, now: SimulatedInstant) throws(EtcdError) {
@@ -13,9 +13,9 @@ extension EtcdStateMachine {
 }
 
 extension MVCCStore {
-    /// The store as it was when `contents` was written.
+    /// Restores the store that was saved in `contents`.
     ///
-    /// Leases restart with their full time, as in etcd: how long the process was down is unknown.
+    /// As in etcd, leases restart with their full time to live, because the length of the downtime is unknown.
     ///
     /// - Throws: `.disk` if the contents contradict themselves.
     init(restoring contents: DiskContents, now: SimulatedInstant) throws(EtcdError) {

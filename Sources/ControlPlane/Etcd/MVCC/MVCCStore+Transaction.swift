@@ -6,9 +6,9 @@ struct TransactionOutcome: Sendable {
 }
 
 extension MVCCStore {
-    /// Compares, then carries out one of the two branches, as one revision.
+    /// Evaluates the comparisons, then runs one of the two branches as a single revision.
     ///
-    /// Order: `request.check()` must have succeeded first.
+    /// Call it only after `request.check()` has succeeded.
     ///
     /// - Throws: `.leaseNotFound`, `.keyNotFound` for a put that keeps the value or lease of a
     ///   missing key, and `.compacted` or `.futureRevision` for reads at another revision. Nothing

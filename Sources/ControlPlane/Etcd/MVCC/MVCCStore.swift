@@ -12,12 +12,12 @@
 /// ```
 ///
 /// **Invariants**
-/// 1. `revision` grows by one with each transaction that writes, and only so; the empty store is
-///    at 1, so the first write has revision 2.
+/// 1. `revision` changes only with a transaction that writes, and then grows by one; the empty store is at 1, so the
+///    first write has revision 2.
 /// 2. Every revision that the index names is in the log.
 /// 3. `compactRevision` ≤ `revision`; reads at or after it are exact.
 ///
-/// Pure: no clock, no disk, no waiting. `EtcdStateMachine` holds it beside users and alarms.
+/// The store is pure: it uses no clock or disk and never waits. `EtcdStateMachine` holds it with the users and alarms.
 ///
 /// Upstream: etcd server/storage/mvcc/kvstore.go.
 struct MVCCStore: Sendable {

@@ -1,6 +1,6 @@
-/// A point in the history of the store: `main` counts transactions, `sub` the writes within one.
+/// A point in the store's history. `main` numbers the transactions, and `sub` numbers the writes in a transaction.
 ///
-/// Clients only ever see `main`. Two puts of one transaction are `7.0` and `7.1`.
+/// Clients only ever see `main`. For example, two puts in one transaction may have the revisions `7.0` and `7.1`.
 struct Revision: Hashable, Comparable, Sendable, CustomStringConvertible {
     var main: Int64
     var sub: Int64 = 0

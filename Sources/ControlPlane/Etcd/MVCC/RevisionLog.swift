@@ -1,12 +1,12 @@
 import Encoding
 
-/// One write: the key and value it left, or the key it deleted.
+/// One write: either a put with its key and value, or the deletion of a key.
 struct Record: Sendable {
     var revision: Revision
     var isTombstone: Bool
-    /// For a tombstone, only the key and `modRevision`, the revision of the delete, are set.
+    /// For a tombstone, only the key and `modRevision` are set. `modRevision` is then the revision of the delete.
     var keyValue: KeyValue
-    /// The size of the record, including its numeric fields. Unit: bytes.
+    /// The size of the record in bytes, including its numeric fields.
     let byteCount: Int
 
     init(revision: Revision, isTombstone: Bool, keyValue: KeyValue) {
@@ -19,13 +19,13 @@ struct Record: Sendable {
 
 /// Stores the values: every write since the last compaction, in revision order.
 ///
-/// The index maps a key to a revision, and this log maps the revision to the value. It is also the
-/// history from which a watcher that starts in the past catches up.
+/// The index maps a key to a revision, and this log maps the revision to the value. A watcher that starts at a past
+/// revision also reads this log to catch up.
 ///
-/// Upstream: etcd's backend keeps the same in bbolt, bucket `key`, keyed by revision.
+/// Upstream: etcd's backend keeps these records in the bbolt bucket `key`, keyed by revision.
 struct RevisionLog: Sendable {
     private(set) var records: [Record] = []
-    /// Unit: bytes that the records take.
+    /// The total size of the records in bytes.
     private(set) var byteCount = 0
 
     mutating func append(_ record: Record) {
@@ -49,7 +49,7 @@ struct RevisionLog: Sendable {
         return records.indices.partitioningIndex { records[$0].revision >= revision }
     }
 
-    /// Drops the records of `revisions`, which are in order.
+    /// Drops the records of `revisions`, which must be sorted.
     mutating func drop(_ revisions: [Revision]) {
         var rest = revisions[...]
         records.removeAll { record in

@@ -1,14 +1,14 @@
 /// The branches that a transaction and its nested transactions take.
 ///
-/// All comparisons are made before anything is written: a nested transaction does not see what
-/// the outer one does.
+/// All comparisons are made before anything is written: a nested transaction's comparisons do not see the outer
+/// transaction's writes.
 ///
 /// Upstream: etcd server/etcdserver/txn/txn.go `compareToPath`.
 struct TransactionPath {
     var succeeded: Bool
     /// The operations of the branch that is taken.
     var operations: [TransactionRequest.Operation]
-    /// One for each `.transaction` among the operations, in order.
+    /// The path of each nested `.transaction` in `operations`, in order.
     var nested: [TransactionPath]
 
     init(_ request: TransactionRequest, in store: MVCCStore) {
@@ -22,7 +22,7 @@ struct TransactionPath {
 }
 
 extension MVCCStore {
-    /// Whether the condition holds now; on a range, for every key in it.
+    /// Whether the condition holds now. For a range, it must hold for every key.
     fileprivate func holds(_ compare: TransactionRequest.Compare) -> Bool {
         if case .key(let key) = compare.range { return compare.holds(for: current(key)) }
         let found = read(RangeRequest(compare.range), header: revision, at: revision).keyValues
@@ -33,12 +33,12 @@ extension MVCCStore {
 extension TransactionRequest.Compare {
     fileprivate func holds(for found: KeyValue?) -> Bool {
         switch target {
-        // A key that does not exist counts as revision, version and lease 0 ...
+        // A missing key has revision, version and lease 0.
         case .modRevision(let wanted): relation.holds(found?.modRevision ?? 0, wanted)
         case .createRevision(let wanted): relation.holds(found?.createRevision ?? 0, wanted)
         case .version(let wanted): relation.holds(found?.version ?? 0, wanted)
         case .lease(let wanted): relation.holds(found?.lease ?? 0, wanted)
-        // ... but has no value: no comparison of it holds, not even "not equal".
+        // A missing key has no value, so every value comparison fails, even "not equal".
         case .value(let wanted):
             found.map { relation.holds(Key($0.value.bytes), Key(wanted)) } ?? false
         }

@@ -17,7 +17,7 @@ extension TransactionRequest {
         return size
     }
 
-    /// The limit for a nested transaction is what remains after the outer transaction's operations.
+    /// Checks the operations and their number. The outer transaction's operations count toward a nested one's limit.
     private func checkOperations(limit: Int) throws(EtcdError) {
         let count = max(compare.count, success.count, failure.count)
         guard count <= limit else { throw .tooManyOperations }
@@ -33,14 +33,14 @@ extension TransactionRequest {
         }
     }
 
-    /// Unit: bytes of keys and values.
+    /// The total size of the keys and values in bytes.
     fileprivate var byteCount: Int {
         var size = compare.reduce(0) { $0 + $1.range.lowerBound.bytes.count }
         for branch in [success, failure] { for operation in branch { size += operation.byteCount } }
         return size
     }
 
-    /// Whether nothing in either branch can write.
+    /// Whether both branches are free of writes.
     var isReadOnly: Bool {
         for branch in [success, failure] {
             for operation in branch {
@@ -92,7 +92,7 @@ extension TransactionRequest.Operation {
         }
     }
 
-    /// Unit: bytes of what is to be stored.
+    /// The size in bytes of the data to be stored.
     fileprivate var byteCount: Int {
         switch self {
         case .put(let put): put.key.bytes.count + put.value.byteCount

@@ -2,9 +2,9 @@ import Encoding
 
 /// The keys of the store in order, each with its `KeyIndex`.
 ///
-/// The keys lie in sorted chunks of a few hundred; a lookup is a binary search for the chunk and
-/// one within it, an insertion moves at most one chunk's worth of keys. That is a B-tree of two
-/// levels, which is all that tens of thousands of keys need.
+/// The keys are stored in sorted chunks of a few hundred. A lookup does one binary search for the chunk and another
+/// within it. An insertion moves the keys of at most one chunk. This amounts to a two-level B-tree, which is enough for
+/// tens of thousands of keys.
 ///
 /// ```
 /// chunks  [ /registry/a … /registry/m ]  [ /registry/n … /registry/s ]  [ … ]

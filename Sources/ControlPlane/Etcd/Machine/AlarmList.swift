@@ -1,4 +1,4 @@
-/// The active alarms, and the requests they block.
+/// The active alarms. Each alarm blocks certain requests.
 ///
 /// | alarm   | refused until it is disarmed                  |
 /// | ------- | --------------------------------------------- |
@@ -7,7 +7,7 @@
 ///
 /// Upstream: etcd server/etcdserver/api/v3alarm/alarms.go, server/etcdserver/apply/.
 struct AlarmList: Sendable, Hashable {
-    /// In the order of kinds, then of members.
+    /// The active alarms, sorted by kind and then by member.
     private(set) var active: [Alarm] = []
 
     init(_ active: [Alarm] = []) { self.active = active }

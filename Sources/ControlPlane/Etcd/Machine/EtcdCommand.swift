@@ -13,7 +13,7 @@ struct EtcdCommand: Sendable {
     enum Action: Sendable {
         case transaction(TransactionRequest)
         case compact(to: Int64)
-        /// The id has been chosen by the member that proposes it.
+        /// The member that proposes the command has already chosen the lease ID.
         case grantLease(id: Int64, seconds: Int64)
         case revokeLease(Int64)
         case alarm(AlarmRequest)

@@ -16,7 +16,7 @@ import Simulation
 /// 2. The state does not depend on time. `now` only sets when a lease or token expires on *this*
 ///    member. A lease is removed by a command from the leader.
 ///
-/// Pure: no clock, no disk, no waiting.
+/// The state machine is pure: it uses no clock or disk and never waits.
 ///
 /// Upstream: etcd server/etcdserver/apply/.
 struct EtcdStateMachine: Sendable {
@@ -81,7 +81,7 @@ struct EtcdStateMachine: Sendable {
         }
     }
 
-    /// The leader may revoke any lease without acting for a user.
+    /// Revokes a lease. A user needs write permission for its keys, but the leader may revoke any lease.
     private mutating func revokeLease(
         _ id: Int64, _ author: Author
     ) throws(EtcdError) -> [Record] {
@@ -107,6 +107,6 @@ struct EtcdStateMachine: Sendable {
 }
 
 extension Author {
-    /// The author of commands that the leader issues itself, when a lease expires.
+    /// The author of the commands that the leader issues to revoke expired leases.
     static let leader = Author(name: "", authRevision: .max)
 }

@@ -21,10 +21,10 @@ struct MemberTable: Sendable, Hashable {
         byID[member.id]?.clientURLs = member.clientURLs
     }
 
-    /// In the order of their ids.
+    /// All members, sorted by ID.
     var all: [StoreMember] { byID.values.sorted { $0.id < $1.id } }
 
-    /// Carries out one change of the membership; returns the member changed.
+    /// Applies one membership change, and returns the affected member.
     ///
     /// - Throws: `.memberExists`, `.peerURLExists`, `.memberNotFound`, `.memberNotLearner`,
     ///   `.tooManyLearners`.

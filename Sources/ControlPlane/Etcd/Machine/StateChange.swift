@@ -2,7 +2,7 @@
 struct StateChange: Sendable {
     var records: [Record] = []
     var dropped: [Revision] = []
-    /// A compaction changes the compact revision even if it drops nothing.
+    /// Whether a compaction ran. A compaction changes the compact revision even if it drops no records.
     var hasCompacted = false
     var granted: [(id: Int64, seconds: Int64)] = []
     var revoked: [Int64] = []
@@ -24,7 +24,7 @@ struct StateChange: Sendable {
     }
 }
 
-/// Users, roles, alarms and members: small and rarely changed, so stored as a whole.
+/// The users, roles, alarms and members. They are small and rarely change, so they are stored as a whole.
 struct StateSettings: Sendable, Hashable {
     var auth = AuthStore()
     var alarms = AlarmList()

@@ -2,8 +2,8 @@ import Simulation
 
 /// Batches the store's changes into disk commits, and holds each request until its commit is done.
 ///
-/// Requests that are ready at the same time share one commit: the first of them starts a task that
-/// runs after all of them, writes the accumulated changes, and wakes them.
+/// Requests that are ready at the same time share one commit. The first request starts a task, which runs after the
+/// other requests have queued their changes. The task writes all changes and wakes the requests.
 ///
 /// ```
 ///                       ┌─ the disk has it ──▶ publish, answer
@@ -15,10 +15,10 @@ final class CommitQueue: Sendable {
     private struct State {
         var header: DiskHeader
         var pending: [DiskBatch] = []
-        /// How many batches were ever queued, and how many of them have been written or refused.
+        /// How many batches have been queued in total, and how many of them have been written or refused.
         var queued = 0
         var settled = 0
-        /// The error of each failed batch, by its number, until the waiting request has read it.
+        /// The error of each failed batch, by batch number. An error is kept until the waiting request has read it.
         var refusals: [Int: EtcdError] = [:]
         var alarm: EtcdError?
         var isWriting = false

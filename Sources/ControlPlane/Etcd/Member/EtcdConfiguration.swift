@@ -7,15 +7,15 @@ package struct EtcdConfiguration: Sendable, Hashable {
     package var peerURL: String
     package var clientURL: String
     package var clusterToken: String
-    /// Unit: bytes that the database may take; 0 for no limit.
+    /// The maximum size of the database in bytes; 0 for no limit.
     package var quotaBytes: Int64
-    /// Unit: entries of a group's log between two snapshots; half of them are kept for members
-    /// that lag behind.
+    /// The number of log entries between two snapshots. After a snapshot, the log keeps half as
+    /// many entries, for members that lag behind.
     package var snapshotCount = Defaults.snapshotCount
     /// The ID that `member add` assigned, for a member that joined an existing cluster.
     package var addedID: UInt64?
 
-    /// The defaults are those of an etcd that is started without flags.
+    /// Creates a configuration. The default values match an etcd that is started without flags.
     package init(
         name: String = "default", peerURL: String = "http://localhost:2380",
         clientURL: String = "http://localhost:2379", clusterToken: String = Defaults.clusterToken,
@@ -40,7 +40,7 @@ package struct EtcdConfiguration: Sendable, Hashable {
         addedID ?? Self.memberID(peerURLs: [peerURL], clusterToken: clusterToken)
     }
 
-    /// The id of a cluster in which this member is alone.
+    /// The ID of a cluster that has only this member.
     ///
     /// Upstream: etcd server/etcdserver/api/membership/cluster.go `genID`.
     package var clusterID: UInt64 { Self.clusterID(of: [memberID]) }
@@ -50,10 +50,10 @@ package struct EtcdConfiguration: Sendable, Hashable {
         StoreMember(id: memberID, name: name, peerURLs: [peerURL], clientURLs: [clientURL])
     }
 
-    /// Computes a member's ID from its peer URLs, the cluster token and, for a member that was
-    /// added later, the time.
+    /// Computes a member's ID from its peer URLs and the cluster token. If the member was added
+    /// later, the time of the addition is also included.
     ///
-    /// Unit: `seconds` since 1970.
+    /// `seconds` is that time, in seconds since 1970.
     ///
     /// Upstream: etcd server/etcdserver/api/membership/member.go `computeMemberID`.
     package static func memberID(

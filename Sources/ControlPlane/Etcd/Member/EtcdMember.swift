@@ -1,14 +1,14 @@
 package import Simulation
 
-/// One machine's etcd: the data it keeps, and the process that serves them while one runs.
+/// One machine's etcd: its stored data, and the process that serves the data while etcd is running.
 ///
 /// ```
 ///   start() ──▶ EtcdProcess on the data ──▶ stop() (killed) ──▶ start() ...
 ///                     ▲
 ///   API server ───────┘ or, while none runs, "connection refused"
 /// ```
-/// It behaves like etcd's client library: while no process is running, it retries for a while and
-/// then fails with gRPC's error message.
+/// This type behaves like etcd's client library: while no process is running, it retries for a
+/// while and then fails with gRPC's error message.
 ///
 /// **Invariants**
 /// 1. Acknowledged writes survive a restart. The data is kept in a directory or, if there is none,
@@ -30,7 +30,7 @@ package final class EtcdMember: ProcessBacked {
     }
     private struct State {
         var process: EtcdProcess?
-        /// The data while no process runs; nil if they have to be read from the directory.
+        /// The data while no process is running; nil if it must be read from the directory.
         var resting: DiskContents?
     }
     private let state: Confined<State>
@@ -62,10 +62,10 @@ package final class EtcdMember: ProcessBacked {
         state.value.resting = contents
     }
 
-    /// One of several members, using `dataDirectory` or memory; starts no process.
+    /// Creates a member of a group, with its data in `dataDirectory` or in memory. Does not start a process.
     ///
-    /// `group` are the members with which the group began. One that was added later is not among
-    /// them, and gets its whole log from the leader. `onNews` receives the member's Raft events.
+    /// `group` lists the founding members. A member that was added later is not in that list, and gets its whole log
+    /// from the leader. `onNews` receives the member's Raft events.
     ///
     /// - Throws: `.disk` if the directory cannot be used or is damaged.
     package init(
@@ -83,7 +83,7 @@ package final class EtcdMember: ProcessBacked {
         state = Confined(simulation, State())
     }
 
-    /// The Raft driver of its running process; nil for a single member.
+    /// The Raft driver of the running process; nil for a single-member etcd.
     var groupLog: GroupLog? { state.value.process?.group }
 
     /// The member's Raft status; nil while it is down, or for a single member.
@@ -92,23 +92,23 @@ package final class EtcdMember: ProcessBacked {
     /// The member's Raft status, including its election timer.
     package var details: MemberDetails? { groupLog?.details }
 
-    /// The end of its Raft log; empty while no process runs.
+    /// The last `count` entries of the member's Raft log; empty while no process is running.
     package func lastEntries(_ count: Int) -> [LogLine] {
         groupLog?.lastEntries(count) ?? []
     }
 
-    /// The last entries that a later leader has overwritten in the log of the running process.
+    /// The most recent log entries of the running process that a later leader overwrote.
     package var replacedEntries: [LogLine] {
         groupLog?.state.value.replaced ?? []
     }
 
-    /// The ids of the members that vote, as far as this one knows; empty while no process runs.
+    /// The IDs of the voting members, as known to this member; empty while no process is running.
     package var voters: [UInt64] { groupLog?.voters ?? [] }
 
-    /// The members as this one knows them; empty while no process runs.
+    /// The members that this member knows of; empty while no process is running.
     package var knownMembers: [StoreMember] { state.value.process?.machine.members.all ?? [] }
 
-    /// Whether its running process knows that the member `id` has been removed.
+    /// Whether the running process knows that the member `id` has been removed.
     package func knowsAsRemoved(_ id: UInt64) -> Bool {
         state.value.process?.machine.members.removed.contains(id) ?? false
     }
@@ -116,13 +116,13 @@ package final class EtcdMember: ProcessBacked {
     /// Delivers a message from a peer; it is dropped if no process is running.
     package func receive(_ message: PeerMessage) { groupLog?.receive(message) }
 
-    /// Whether a process serves.
+    /// Whether a process is running.
     package var isRunning: Bool { state.value.process != nil }
 
     /// Why the disk refuses writes; nil if it accepts them.
     package var refusal: EtcdError? { state.value.process?.commits.refusal }
 
-    /// The values of all keys below `prefix`, in the order of the keys, while no process runs.
+    /// Reads the values of all keys under `prefix` in key order. Use it only while no process is running.
     package func restingValues(below prefix: String) -> [any StoredPayload] {
         var newest: [Key: any StoredPayload] = [:]
         let bytes = Array(prefix.utf8)
@@ -160,7 +160,7 @@ package final class EtcdMember: ProcessBacked {
         arrivals.wakeAll()
     }
 
-    /// Ends the process as a kill would; the data stay.
+    /// Ends the process as a kill would. The data is kept.
     package func stop() {
         guard let process = state.value.process else { return }
         if disk == nil, group == nil { state.value.resting = process.contents }
@@ -177,7 +177,7 @@ package final class EtcdMember: ProcessBacked {
 
     // MARK: - The data as a whole
 
-    /// The data of a single member, running or not, or of a running group member.
+    /// The member's data. It can be read from a stopped single-member etcd, but not from a stopped group member.
     private func contents() throws(EtcdError) -> DiskContents {
         if let known = state.value.process?.contents ?? state.value.resting { return known }
         return try disk?.validContents(now: simulation.now) ?? DiskContents()
@@ -188,9 +188,9 @@ package final class EtcdMember: ProcessBacked {
 
     /// Replaces all data of a single member with a snapshot, or erases it if `snapshot` is nil.
     ///
-    /// The revision goes back to the snapshot's.
+    /// The store's revision is reset to the snapshot's revision.
     ///
-    /// Order: While no process runs.
+    /// Call it only while no process is running.
     ///
     /// - Throws: `.disk`. The data is then unchanged.
     package func replaceData(by snapshot: [UInt8]?) throws(EtcdError) {
@@ -205,9 +205,9 @@ package final class EtcdMember: ProcessBacked {
         state.value.resting = new
     }
 
-    /// Lets a founding member of a group begin with the data of a snapshot.
+    /// Initializes a founding member of a group with the data of a snapshot.
     ///
-    /// Order: Before its first start.
+    /// Call it before the member's first start.
     ///
     /// - Throws: `.disk` with a message for the user.
     package func restore(_ snapshot: [UInt8]) throws(EtcdError) {
@@ -218,7 +218,7 @@ package final class EtcdMember: ProcessBacked {
         try group.disk.found(on: contents, voters: group.members.map(\.memberID))
     }
 
-    /// The revision of its running process.
+    /// The current revision; nil while no process is running.
     package var revision: Int64? { state.value.process?.header.revision }
 
     // MARK: - The client
@@ -245,9 +245,9 @@ package final class EtcdMember: ProcessBacked {
         }
     }
 
-    /// The error for a refused connection. A single member runs on its client's machine.
+    /// The error for a refused connection. A single member runs on its client's machine, so its address is 127.0.0.1.
     ///
-    /// Upstream: grpc-go, as an API server passes it on.
+    /// Upstream: grpc-go's message, as an API server forwards it.
     private var refused: String {
         let address = configuration.clientURL.split(separator: "/").last ?? ""
         let port = address.split(separator: ":").last ?? ""

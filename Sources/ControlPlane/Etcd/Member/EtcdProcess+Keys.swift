@@ -47,7 +47,7 @@ extension EtcdProcess {
         return header
     }
 
-    /// Raises the alarm when a request would take more space than there is.
+    /// Raises the NOSPACE alarm if a request would exceed the quota.
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/quota.go `check`.
     func checkQuota(_ bytes: Int) async throws(EtcdError) {

@@ -50,7 +50,7 @@ extension EtcdProcess {
         return LeaseList(header: header, ids: machine.store.lessor.all.map(\.id))
     }
 
-    /// Revokes the lease when it expires. Each renewal postpones that.
+    /// Revokes the lease when it expires. Each renewal postpones the expiry.
     func expireInTime(_ id: Int64) {
         simulation.spawn("etcd lease") { [self] in
             while let lease = watchable.machine.value.store.lessor[id], watchable.failure == nil {
@@ -72,7 +72,7 @@ extension EtcdProcess {
         }
     }
 
-    /// Sixteen digits in hexadecimal, as those of a real etcd.
+    /// Returns an unused lease ID that has sixteen hexadecimal digits, like the IDs of a real etcd.
     private func newLeaseID() -> Int64 {
         let random = simulation.random("etcd lease")
         while true {

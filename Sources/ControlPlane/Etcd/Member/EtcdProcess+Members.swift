@@ -27,7 +27,7 @@ extension EtcdProcess {
         return member.id == own || group?.transport.connects(own, member.id) == true
     }
 
-    /// Whether the `members` that have started at least once form a quorum of `count` voters.
+    /// Whether the `members` that have started at least once form a majority in a group of `count` voters.
     private static func areEnoughStarted(_ members: [StoreMember], for count: Int) -> Bool {
         members.count { !$0.name.isEmpty } > count / 2
     }
@@ -38,13 +38,13 @@ extension EtcdProcess {
     /// Differs: for a change of members, a peer counts as soon as it can be reached; upstream wants it to have been
     /// connected for five seconds.
     private func checkAddition(ofLearner isLearner: Bool) throws(EtcdError) {
-        // A single member could otherwise never get a second one.
+        // A single voter is exempt from this check, because it could otherwise never add a second member.
         guard isLearner || voters.count == 1 || Self.areEnoughStarted(voters, for: voters.count + 1)
         else { throw .notEnoughStartedMembers }
         guard voters.allSatisfy(reaches) else { throw .unhealthyCluster }
     }
 
-    /// - Throws: Unless the other voters have a quorum.
+    /// - Throws: If the remaining voters would have no quorum.
     ///
     /// Upstream: etcd server/etcdserver/server.go, `mayRemoveMember`.
     private func checkRemoval(of id: UInt64) throws(EtcdError) {
@@ -65,7 +65,7 @@ extension EtcdProcess {
         case .add(let peerURLs, let isLearner):
             guard !peerURLs.isEmpty else { throw .badMemberURLs }
             try checkAddition(ofLearner: isLearner)
-            // Including the time gives a member that rejoins a new id.
+            // The time is part of the hash, so a member that rejoins gets a new ID.
             let id = EtcdConfiguration.memberID(
                 peerURLs: peerURLs, clusterToken: configuration.clusterToken,
                 seconds: simulation.now.secondsSinceEpoch)

@@ -14,10 +14,10 @@ package import Simulation
 /// 1. A write is answered, shown to readers and sent to watchers only once it is on the disk.
 /// 2. A write that the disk refuses leaves no trace; reads go on.
 ///
-/// Its services are in extensions: keys, leases, maintenance, members, users.
+/// Extensions implement the services for keys, leases, maintenance, members and users.
 ///
-/// A single member is a majority by itself: it carries out a command at once, and each start counts
-/// as an election won. A member of a group proposes it to the others first (`GroupLog`).
+/// A single member is a majority by itself: it applies a command at once, and treats each start as an election that it
+/// won. A member of a group first proposes the command to the other members (`GroupLog`).
 package final class EtcdProcess: ProcessBacked {
     package let configuration: EtcdConfiguration
     let simulation: Simulation
@@ -31,7 +31,7 @@ package final class EtcdProcess: ProcessBacked {
     private let clusterID: UInt64
     private let memberID: UInt64
 
-    /// Starts etcd, on the state it finds in `dataDirectory`, or in memory without one.
+    /// Starts etcd with the state in `dataDirectory`. If there is no directory, the state is kept in memory.
     ///
     /// - Throws: `.disk` if the directory cannot be used or is damaged.
     package static func open(
@@ -59,7 +59,7 @@ package final class EtcdProcess: ProcessBacked {
         var found = contents
         if found == nil, let disk { found = try disk.load() }
         var contents = found ?? DiskContents()
-        // Each start is an election that this member wins.
+        // A single member treats each start as an election that it has won.
         contents.header.raftTerm += 1
         contents.header.raftIndex += 1
         // The data is new, or was written by a member with a different address.
@@ -154,7 +154,7 @@ package final class EtcdProcess: ProcessBacked {
         return try outcome.answer.get()
     }
 
-    /// Waits until a read sees every write that was acknowledged before it.
+    /// Waits until all writes that were acknowledged before this call are visible to reads.
     func settle() async throws(EtcdError) {
         guard let group else { return try await commits.settle() }
         try checkServing()
@@ -175,7 +175,7 @@ package final class EtcdProcess: ProcessBacked {
             raftTerm: group?.standing.term ?? UInt64(commits.header.raftTerm))
     }
 
-    /// The header of an answer that is not about a revision.
+    /// A response header with the current revision, for requests that do not read or write keys.
     var header: ResponseHeader {
         completed(ResponseHeader(revision: watchable.machine.value.store.revision))
     }

@@ -1,5 +1,5 @@
-/// An `EtcdService` served by an `EtcdProcess` in this program: the process itself, the member that
-/// can restart it, or a wrapper of either that acts as a given caller.
+/// An `EtcdService` that is backed by an `EtcdProcess` in this program. A conforming type is the process
+/// itself, a member that can restart it, or a wrapper around either that adds a caller's credentials.
 protocol ProcessBacked: EtcdService {
     var caller: EtcdCaller { get }
     /// Runs `body` on the running process.

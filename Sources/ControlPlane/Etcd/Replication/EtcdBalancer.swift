@@ -1,12 +1,12 @@
 package import Simulation
 
-/// A client of several members: it uses one until that one fails, then tries the next.
+/// A client for several members. It uses one member until that member fails, and then tries the next.
 ///
 /// Differs: the etcd client switches endpoints only when a member is unreachable, has died, or has
 /// had no leader for a request timeout; upstream's uses round robin. So the API server finds the
 /// majority of a partitioned cluster by itself, after a few slow requests.
 ///
-/// A failed read is retried on the next member; a write is not, since the group may still apply it.
+/// A failed read is retried on the next member. A failed write is not retried, because the group may still apply it.
 ///
 /// Upstream: etcd client/v3/retry.go `isSafeRetryImmutableRPC`.
 package final class EtcdBalancer: ProcessBacked {
@@ -14,7 +14,7 @@ package final class EtcdBalancer: ProcessBacked {
     private let reaches: @Sendable (EtcdMember) -> Bool
     private let current: Confined<Int>
 
-    /// Order: `members` as they are to be tried; at least one.
+    /// `members` are tried in the given order. The list must not be empty.
     package init(
         _ simulation: Simulation, _ members: [EtcdMember],
         reaches: @escaping @Sendable (EtcdMember) -> Bool
@@ -46,7 +46,7 @@ package final class EtcdBalancer: ProcessBacked {
         }
     }
 
-    /// The member of the last request, or the next one that runs and can be reached.
+    /// Picks a running and reachable member. The search starts at the member that served the last request.
     private func pick() -> EtcdMember {
         for offset in members.indices {
             let index = (current.value + offset) % members.count

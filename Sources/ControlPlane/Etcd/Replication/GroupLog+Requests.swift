@@ -5,7 +5,7 @@ import Simulation
 extension GroupLog {
     /// Replicates `command` through the group, and returns the result from this member's state machine.
     ///
-    /// - Throws: `.requestTimedOut` if no majority has agreed in time; it may still do so later.
+    /// - Throws: `.requestTimedOut` if no majority agrees in time. The command may still be committed later.
     func carryOut(_ command: EtcdCommand) async throws(EtcdError) -> EtcdAnswer {
         state.value.lastRequest += 1
         let request = state.value.lastRequest
@@ -108,7 +108,7 @@ extension GroupLog {
 
     /// Waits for progress, at most until `deadline`.
     ///
-    /// - Throws: `.requestTimedOut` if that has passed, `.unavailable` once the process is dead.
+    /// - Throws: `.requestTimedOut` if the deadline has passed, `.unavailable` once the process is dead.
     private func wait(until deadline: SimulatedInstant) async throws(EtcdError) {
         if let failure = watchable.failure { throw failure }
         let left = simulation.now.duration(to: deadline)

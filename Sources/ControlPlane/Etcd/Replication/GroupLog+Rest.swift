@@ -1,11 +1,11 @@
 import Raft
 import Simulation
 
-/// Decides whether the ticks of a healthy group repeat, so that the simulation may skip them until the next change.
+/// Decides whether a healthy group is idle, so that the simulation may skip its ticks until the next change.
 extension GroupLog {
     private typealias Follower = (log: GroupLog, latency: Duration)
 
-    /// Returns whether the group is at rest. If it is, this records what skipped ticks do to the election timers.
+    /// Returns whether the group is idle. If so, also records how skipped ticks affect the election timers.
     func prepareToSkipTicks() -> Bool {
         guard state.value.node.role == .leader else {
             Routine.pass?.onSkip { [state] in
@@ -26,13 +26,13 @@ extension GroupLog {
         return true
     }
 
-    /// The node's idle state. It is nil while a request waits, because the request is retried at
-    /// each heartbeat.
+    /// The node's idle state. It is nil while a request is pending, because the request is retried
+    /// at each heartbeat.
     private var rest: Rest? {
         watchable.failure == nil && progress.isEmpty ? state.value.node.rest : nil
     }
 
-    /// The followers of this leader; nil unless all members are at rest, and answer before the next tick.
+    /// This leader's followers. Non-nil only if all members are idle and each follower can answer before the next tick.
     private var restingFollowers: [Follower]? {
         guard let rest else { return nil }
         var followers: [Follower] = []

@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// The replicated log of one member of a group: the driver of its `RaftNode`.
+/// The replicated log of one group member. It drives the member's `RaftNode`.
 ///
 /// ```
 ///   requests ──▶ propose, readIndex ─┐                   ┌─▶ 1. MemberDisk
@@ -16,7 +16,7 @@ import Simulation
 final class GroupLog: Sendable {
     struct State {
         var node: RaftNode<LoggedCommand>
-        /// Initialized from the clock, so that request numbers do not repeat after a restart.
+        /// The last request number. It starts from the clock, so that request numbers do not repeat after a restart.
         var lastRequest: UInt64
         /// The pending requests of this member. A result is nil until the request's entry is applied.
         var answers: [UInt64: Result<EtcdAnswer, EtcdError>?] = [:]
@@ -25,17 +25,17 @@ final class GroupLog: Sendable {
         /// The pending lease renewals. Each result is the time to live in seconds, or -1 for an
         /// unknown lease.
         var renewals: [UInt64: Int64?] = [:]
-        /// The states that arrived with snapshots and are not installed yet.
+        /// The store contents of each snapshot that has been received but not yet installed.
         var arrived: [LogIndex: DiskContents] = [:]
-        /// On a follower, when its leader has last found the group at rest.
+        /// On a follower, the last time that the leader found the group idle.
         var lastFoundAtRest = SimulatedInstant.distantPast
-        /// On a follower, when the latest message or skipped heartbeat has arrived.
+        /// On a follower, the arrival time of the latest message or skipped heartbeat.
         var lastHeard = SimulatedInstant.distantPast
-        /// The number of ticks for which this member has known no leader.
+        /// How many ticks this member has been without a known leader.
         var leaderlessTicks = 0
         /// Leases that this leader has proposed to revoke.
         var expiring: Set<Int64> = []
-        /// The last entries of this member that a later leader has overwritten.
+        /// The most recent entries in this member's log that a later leader overwrote.
         var replaced: [LogLine] = []
     }
 
@@ -52,7 +52,7 @@ final class GroupLog: Sendable {
     let transport: any PeerTransport
     private let onNews: @Sendable (MemberNews) -> Void
 
-    /// Restores the member from its disk. Order: `run()` starts it.
+    /// Restores the member from its disk. Call `run()` to start it.
     init(
         _ member: EtcdConfiguration, group: [EtcdConfiguration], watchable: WatchableStore,
         disk: MemberDisk, transport: any PeerTransport,
@@ -157,8 +157,8 @@ final class GroupLog: Sendable {
         return isAtRest ? .repeats : .undecided
     }
 
-    /// Ends watches that require a leader once this member has been without one for too long, so
-    /// that their clients can try another member.
+    /// If this member has been without a leader for too long, ends the watches that require one.
+    /// Their clients can then try another member.
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/interceptor.go `monitorLeader`.
     private func endOrphanedWatches() {
@@ -220,8 +220,8 @@ final class GroupLog: Sendable {
 
     /// Processes every pending `Ready`, then wakes the waiting requests.
     ///
-    /// Without a `Ready`, it wakes no request, so that two requests that cannot propose do not wake
-    /// each other forever.
+    /// If there is no `Ready`, no request is woken. Otherwise, two requests that cannot propose would wake each other
+    /// forever.
     func pump() {
         guard state.value.node.hasReady else { return }
         while state.value.node.hasReady {
@@ -243,7 +243,7 @@ final class GroupLog: Sendable {
                 watchable.machine.value.store.lessor.promote(now: simulation.now)
                 state.value.expiring = []
             }
-            // The health of a member depends on its role and its leader.
+            // A member's health depends on its own role and on who its leader is.
             if !ready.events.isEmpty { simulation.noteChange() }
             let texts = ready.events.map { $0.text(of: NodeID(id)) }
             onNews(MemberNews(texts: texts, standing: standing))
@@ -329,8 +329,8 @@ final class GroupLog: Sendable {
             ])
         }
         pump()
-        // A lease granted after the last change comes from a renewal, which replaces it before it expires.
-        // Only an older lease needs a pass at its expiry.
+        // A lease granted after the cluster's last change belongs to a periodic renewal, which replaces the
+        // lease before it expires. Only an older lease needs a pass at its expiry time.
         let next = leases.first { simulation.hasChanged(since: $0.start) }
         return .repeatsUntil(next?.expiry ?? .distantFuture)
     }

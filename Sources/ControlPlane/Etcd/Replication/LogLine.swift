@@ -1,16 +1,16 @@
 import Raft
 
-/// One entry of a member's Raft log, as people read it.
+/// One entry of a member's Raft log, in human-readable form.
 package struct LogLine: Hashable, Sendable {
     package let index: UInt64
     package let term: UInt64
     /// The first key that the entry writes or deletes; nil for any other entry.
     package let key: String?
-    /// The value that it puts, if that is a short text.
+    /// The value that the entry writes, if the value is a short text.
     package let value: String?
     package let isDeletion: Bool
 
-    /// Unit: bytes.
+    /// The maximum size in bytes of a value that is shown.
     private static let longestValue = 40
 
     init(_ entry: Entry<LoggedCommand>) {

@@ -8,7 +8,7 @@ import Simulation
 final class MemberDisk: Sendable {
     struct Contents: Sendable {
         var hardState = HardState()
-        /// The snapshot that the log entries follow.
+        /// The latest snapshot. The log entries continue from its position.
         var base = SnapshotMetadata(position: Position(), membership: Membership())
         /// The state as of `base`.
         var state = DiskContents()
@@ -62,8 +62,8 @@ final class MemberDisk: Sendable {
         try commit(MemberFile.Change())
     }
 
-    /// Writes the parts of `ready` that must be durable before its messages are sent. `arrived` is
-    /// the state that belongs to its snapshot.
+    /// Writes the parts of `ready` that must be durable before its messages are sent. If `ready`
+    /// has a snapshot, `arrived` is the store's state in that snapshot.
     ///
     /// - Throws: `.noSpace` or `.disk`; nothing has been written then.
     func write(_ ready: Ready<LoggedCommand>, arrived: DiskContents?) throws(EtcdError) {
@@ -74,7 +74,7 @@ final class MemberDisk: Sendable {
             change.base = (snapshot, arrived)
             change.dropsLog = true
         }
-        // A change of only the commit index need not be durable, because the next leader sends it again.
+        // If only the commit index changed, the write need not be durable, because the next leader resends the index.
         if ready.mustSync {
             do { try commit(change) } catch {
                 state.value.header.hardState = before
@@ -103,7 +103,7 @@ final class MemberDisk: Sendable {
         state.value.contents.state = contents
     }
 
-    /// Makes `contents` the snapshot with which a new group of `voters` begins.
+    /// Stores `contents` as the initial snapshot of a new group of `voters`.
     func found(on contents: DiskContents, voters: [UInt64]) throws(EtcdError) {
         let position = Position(term: 1, index: LogIndex(0) + voters.count)
         state.value.header.hardState = HardState(term: 1, commitIndex: position.index)
@@ -112,7 +112,7 @@ final class MemberDisk: Sendable {
         try save(SnapshotMetadata(position: position, membership: membership), contents)
     }
 
-    /// Unit: bytes of the file; nil in memory.
+    /// The size of the file in bytes; nil if the disk is in memory.
     var size: (total: Int64, inUse: Int64)? { file?.size() }
 
     func defragment() throws(EtcdError) { try file?.defragment() }

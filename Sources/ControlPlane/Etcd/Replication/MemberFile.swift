@@ -41,7 +41,7 @@ final class MemberFile: Sendable {
         var base: (metadata: SnapshotMetadata, state: DiskContents)?
         /// Whether the entries after the snapshot are also dropped, as for a snapshot from the leader.
         var dropsLog = false
-        /// Entries that replace the log from the index of the first one onward.
+        /// Entries that replace the end of the log, starting at the first entry's index.
         var entries: [Entry<LoggedCommand>] = []
     }
 

@@ -3,7 +3,7 @@ import Raft
 /// A message between two members of a group; opaque to the transport.
 package struct PeerMessage: Sendable {
     enum Body: Sendable {
-        /// A Raft message, with the state if the message is a snapshot.
+        /// A Raft message. A snapshot message also carries the store's state.
         case raft(Message<LoggedCommand>, state: DiskContents?)
         /// A follower forwards a client's lease renewal, because only the leader tracks lease expiry.
         case renewLease(Int64, request: UInt64)
@@ -49,10 +49,10 @@ package struct PeerMessage: Sendable {
 /// The network between the members: it may lose, delay, duplicate and reorder messages.
 package protocol PeerTransport: Sendable {
     func send(_ message: PeerMessage)
-    /// Whether the member `other` runs, and `one` has a connection to it.
+    /// Whether the member `other` is running and the member `one` has a connection to it.
     func connects(_ one: UInt64, _ other: UInt64) -> Bool
-    /// The link for a heartbeat in `term` that can be skipped; nil if the heartbeat or its response
-    /// would be lost or is being observed.
+    /// The link to use for a skipped heartbeat in `term`. Nil if the heartbeat or its response
+    /// would be lost, or if either message is being observed.
     func idleLink(from leader: UInt64, to follower: UInt64, term: UInt64) -> PeerLink?
 }
 
@@ -94,11 +94,11 @@ package struct MemberDetails: Sendable {
     package let standing: MemberStanding
     /// The term of the last entry in its log.
     package let lastTerm: UInt64
-    /// How much of its election timeout has gone by. Unit: percent.
+    /// The elapsed part of the member's election timeout, in percent.
     package let electionProgress: Int
 }
 
-/// A member's log lines about Raft events, worded as in etcd, and its status at that time.
+/// The lines that a member logs about Raft events, in etcd's wording, plus the member's status at that time.
 package struct MemberNews: Sendable {
     package var texts: [String]
     package var standing: MemberStanding

@@ -1,4 +1,4 @@
-/// One change to users, roles, or whether authentication is enabled.
+/// One change to the users or the roles, or a request to enable or disable authentication.
 package enum AuthChange: Sendable, Hashable {
     case enable
     case disable
@@ -15,7 +15,7 @@ package enum AuthChange: Sendable, Hashable {
 
 /// How a user authenticates.
 package enum Credential: Sendable, Hashable {
-    /// No password: the user authenticates only with a certificate in their name.
+    /// No password. The user can authenticate only with a certificate that is issued to the user's name.
     case none
     case password(String)
     /// The form stored in the log, so that passwords cannot be read from a disk.

@@ -57,23 +57,23 @@ package enum EtcdError: Error, Hashable, Sendable, CustomStringConvertible {
     case notLeader
     case leaderChanged
     case stopped
-    /// The server gave up: no quorum.
+    /// The server timed out because it had no quorum.
     case requestTimedOut
     case tooManyRequests
     case notCapable
 
     // Errors that the client generates.
-    /// No answer in time: no quorum, or the member is down.
+    /// No response arrived in time, because there is no quorum or the member is down.
     case timeout
     case cancelled
-    /// No server answers at etcd's address; the text is gRPC's.
+    /// No server answers at etcd's address. The text is gRPC's error message.
     case unreachable(String)
-    /// The disk refused or is damaged; the text says which file and why.
+    /// The disk rejected an operation or is damaged. The text names the file and the reason.
     case disk(String)
     /// An unrecognized error from a real etcd.
     case other(GRPCCode, String)
 
-    /// etcd's own text.
+    /// The message that etcd uses for this error.
     package var description: String {
         switch self {
         case .compacted: EtcdError.compactedText
@@ -82,7 +82,7 @@ package enum EtcdError: Error, Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The status with which gRPC carries it.
+    /// The gRPC status code of the error.
     package var grpcCode: GRPCCode {
         switch self {
         case .compacted: .outOfRange
@@ -93,9 +93,9 @@ package enum EtcdError: Error, Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The error that came as `message` over gRPC.
+    /// Creates the error from a gRPC status code and message.
     ///
-    /// `compactRevision` of a compacted range is not in the message; it is set to 0.
+    /// The message for a compacted range does not include `compactRevision`, so that value is set to 0.
     package init(_ code: GRPCCode, _ message: String) {
         if message == EtcdError.compactedText {
             self = .compacted(compactRevision: 0)
@@ -111,7 +111,7 @@ package enum GRPCCode: Int, Sendable {
     case permissionDenied, resourceExhausted, failedPrecondition, aborted, outOfRange
     case unimplemented, internalError, unavailable, dataLoss, unauthenticated
 
-    /// As Go's gRPC prints it.
+    /// The code's name, as Go's gRPC library prints it.
     package var name: String {
         switch self {
         case .ok: "OK"

@@ -7,11 +7,11 @@
 ///           │        ├─ EtcdMember, EtcdProcess      an etcd of this program
 ///           └────────┴─ RemoteEtcd                   a real one, by gRPC
 /// ```
-/// Grouped as etcd's own services are. Each answer has a `ResponseHeader`.
+/// The methods are grouped like etcd's own services. Each answer has a `ResponseHeader`.
 ///
 /// Upstream: etcd api/etcdserverpb/rpc.proto.
 package protocol EtcdService: KeyValueStore {
-    /// The same endpoint, with requests made as `caller`.
+    /// Returns a client for the same endpoint that makes its requests as `caller`.
     func acting(as caller: EtcdCaller) -> any EtcdService
 
     // MARK: Leases
@@ -20,8 +20,8 @@ package protocol EtcdService: KeyValueStore {
     func revokeLease(_ id: Int64) async throws(EtcdError) -> ResponseHeader
     /// Resets the lease to its full time to live.
     ///
-    /// - Throws: `.leaseNotFound` if it has ended. On etcd's wire that is an answer with a time to
-    ///   live of 0, which clients turn into this error.
+    /// - Throws: `.leaseNotFound` if the lease has ended. etcd's protocol reports that as a time to live of 0, which
+    ///   clients convert to this error.
     @discardableResult
     func keepLeaseAlive(_ id: Int64) async throws(EtcdError) -> LeaseRenewal
     func leaseTimeToLive(_ id: Int64, withKeys: Bool) async throws(EtcdError) -> LeaseTimeToLive
@@ -37,19 +37,19 @@ package protocol EtcdService: KeyValueStore {
     func defragment() async throws(EtcdError) -> ResponseHeader
     /// The hash of everything that the endpoint keeps.
     func hash() async throws(EtcdError) -> HashResponse
-    /// The hash of all keys as they were at `revision`, 0 for now: equal on all members.
+    /// The hash of all keys at `revision`, or at the current revision if it is 0. All members return the same hash.
     func hashKeyValues(at revision: Int64) async throws(EtcdError) -> HashResponse
     /// Everything that is needed to begin a new cluster with the same keys.
     func snapshot() async throws(EtcdError) -> SnapshotResponse
-    /// - Throws: `.notLeader` unless this endpoint leads, `.badLeaderTransferee`.
+    /// - Throws: `.notLeader` if this endpoint is not the leader; `.badLeaderTransferee`.
     @discardableResult
     func moveLeader(to id: UInt64) async throws(EtcdError) -> ResponseHeader
 
     // MARK: Cluster
 
-    /// A linearizable list needs a quorum. Otherwise the endpoint returns its local member list.
+    /// Lists the members. A linearizable request needs a quorum; any other request gets the endpoint's local list.
     func members(isLinearizable: Bool) async throws(EtcdError) -> MemberList
-    /// Carries out one change of the membership; returns the members after it.
+    /// Applies one membership change, and returns the resulting member list.
     @discardableResult
     func changeMembership(_ change: MembershipChange) async throws(EtcdError) -> MemberList
 

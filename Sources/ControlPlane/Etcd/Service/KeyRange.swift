@@ -23,7 +23,7 @@ package enum KeyRange: Hashable, Sendable {
 }
 
 extension KeyRange {
-    /// The range in etcd's wire form: a key alone, or with an end, where `[0]` means unbounded.
+    /// Creates a range from etcd's wire form, which is a key and an optional end. The end `[0]` means unbounded.
     package init(key: [UInt8], rangeEnd: [UInt8]) {
         if rangeEnd.isEmpty {
             self = .key(Key(key))
@@ -34,7 +34,7 @@ extension KeyRange {
         }
     }
 
-    /// `key` and `range_end` of etcd's messages.
+    /// The range as the `key` and `range_end` fields of etcd's messages.
     package var keyAndEnd: (key: [UInt8], rangeEnd: [UInt8]) {
         switch self {
         case .key(let key): (key.bytes, [])

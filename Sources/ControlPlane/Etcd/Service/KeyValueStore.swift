@@ -1,11 +1,10 @@
-/// What Kubernetes needs of etcd, and all that the API server knows of it.
+/// The part of etcd's interface that Kubernetes needs. The API server accesses etcd only through this protocol.
 ///
 /// All methods are asynchronous, because the implementation may be a store in memory, one on
 /// SQLite, a Raft group whose answer takes a round of messages, or a real etcd cluster. Errors
 /// carry etcd's own texts. `EtcdService` is the whole of etcd's interface.
 package protocol KeyValueStore: Sendable {
-    /// Whether the store may also hold other users' keys, which the cluster may not be allowed to
-    /// access.
+    /// Whether the store may also hold other etcd clients' keys, which the cluster may not be allowed to access.
     var isShared: Bool { get }
     /// False while the network blocks the connection to the store.
     var isReachable: Bool { get }
@@ -17,10 +16,10 @@ package protocol KeyValueStore: Sendable {
     ///
     /// If `isShared` is true, watch only the cluster's own keys.
     func watch(_ request: WatchRequest) async throws(EtcdError) -> any KeyValueWatch
-    /// Drops the values that were superseded before `revision`; later reads below it fail with `.compacted`.
+    /// Drops the values that were superseded before `revision`. Reads at older revisions then fail with `.compacted`.
     @discardableResult
     func compact(to revision: Int64) async throws(EtcdError) -> ResponseHeader
-    /// Unit: `timeToLive` in whole seconds; `id` 0 lets the store choose one.
+    /// Grants a lease for `timeToLive` seconds. If `id` is 0, the store chooses the ID.
     func grantLease(timeToLive: Int64, id: Int64) async throws(EtcdError) -> LeaseGrant
 }
 

@@ -1,7 +1,7 @@
 package struct LeaseGrant: Sendable, Hashable {
     package var header: ResponseHeader
     package var id: Int64
-    /// The granted time to live, which may be longer than requested. Unit: seconds.
+    /// The granted time to live in seconds, which may be longer than requested.
     package var timeToLive: Int64
 
     package init(header: ResponseHeader, id: Int64, timeToLive: Int64) {
@@ -14,7 +14,7 @@ package struct LeaseGrant: Sendable, Hashable {
 package struct LeaseRenewal: Sendable, Hashable {
     package var header: ResponseHeader
     package var id: Int64
-    /// The time to live from now. Unit: seconds.
+    /// The remaining time to live, in seconds.
     package var timeToLive: Int64
 
     package init(header: ResponseHeader, id: Int64, timeToLive: Int64) {
@@ -27,7 +27,7 @@ package struct LeaseRenewal: Sendable, Hashable {
 package struct LeaseTimeToLive: Sendable, Hashable {
     package var header: ResponseHeader
     package var id: Int64
-    /// Unit: seconds left; -1 for a lease that does not exist.
+    /// The remaining time in seconds; -1 if the lease does not exist.
     package var remaining: Int64
     package var granted: Int64
     package var keys: [Key]
@@ -45,7 +45,7 @@ package struct LeaseTimeToLive: Sendable, Hashable {
 
 package struct LeaseList: Sendable, Hashable {
     package var header: ResponseHeader
-    /// Sorted by expiry, earliest first.
+    /// The lease IDs, sorted by expiry with the earliest first.
     package var ids: [Int64]
 
     package init(header: ResponseHeader, ids: [Int64]) {

@@ -5,13 +5,13 @@ package struct StoreStatus: Sendable {
     package var version = Defaults.version
     package var storageVersion = Defaults.storageVersion
     package var compactRevision: Int64 = 0
-    /// Unit: bytes.
+    /// The allocated size of the database, in bytes.
     package var databaseSize: Int64 = 0
-    /// Unit: bytes of the database that hold something.
+    /// The size of the part of the database that is in use, in bytes.
     package var databaseSizeInUse: Int64 = 0
-    /// Unit: bytes that the database may take.
+    /// The maximum size of the database, in bytes.
     package var databaseQuota: Int64 = Defaults.quotaBytes
-    /// 0 while there is no leader.
+    /// The leader's member ID; 0 while there is no leader.
     package var leader: UInt64 = 0
     package var isLearner = false
     package var raftIndex: UInt64 = 0
@@ -46,7 +46,7 @@ package struct Alarm: Sendable, Hashable {
         self.kind = kind
     }
 
-    /// `memberID:1 alarm:NOSPACE `, as Go's protobuf writes it, with a blank at the end.
+    /// The alarm as Go's protobuf library prints it, including a trailing space: `memberID:1 alarm:NOSPACE `.
     package var description: String {
         switch kind {
         case .none: "memberID:\(memberID) "
@@ -59,7 +59,7 @@ package struct Alarm: Sendable, Hashable {
 package struct AlarmRequest: Sendable, Hashable {
     package enum Action: Int, Sendable { case get, activate, deactivate }
     package var action: Action
-    /// Member 0 means every member, kind `.none` every kind.
+    /// Member 0 matches every member, and the kind `.none` matches every kind.
     package var alarm: Alarm
 
     package init(_ action: Action, _ alarm: Alarm = Alarm(memberID: 0, kind: .none)) {
@@ -70,7 +70,7 @@ package struct AlarmRequest: Sendable, Hashable {
 
 package struct AlarmResponse: Sendable, Hashable {
     package var header: ResponseHeader
-    /// For `.get` the active alarms, else those that the request changed.
+    /// For `.get`, the active alarms. For other requests, the alarms that the request changed.
     package var alarms: [Alarm]
 
     package init(header: ResponseHeader, alarms: [Alarm]) {

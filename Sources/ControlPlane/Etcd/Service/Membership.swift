@@ -1,4 +1,4 @@
-/// One etcd of the cluster, as `etcdctl member list` shows it.
+/// One member of the etcd cluster, as `etcdctl member list` shows it.
 package struct StoreMember: Sendable, Hashable {
     package var id: UInt64
     /// Empty until the member has started.
@@ -30,7 +30,7 @@ package enum MembershipChange: Sendable, Hashable {
 
 package struct MemberList: Sendable, Hashable {
     package var header: ResponseHeader
-    /// In the order of their ids.
+    /// The members, sorted by ID.
     package var members: [StoreMember]
     /// The member that was added, promoted or updated.
     package var changed: StoreMember?

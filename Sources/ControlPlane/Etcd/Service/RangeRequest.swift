@@ -4,7 +4,7 @@ package struct RangeRequest: Sendable, Hashable {
     package enum SortTarget: Int, Sendable { case key, version, create, mod, value }
 
     package var range: KeyRange
-    /// 0 for the newest.
+    /// The revision to read at; 0 for the newest.
     package var revision: Int64 = 0
     /// 0 for no limit.
     package var limit: Int = 0

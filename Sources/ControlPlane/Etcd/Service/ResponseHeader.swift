@@ -7,7 +7,7 @@ package struct ResponseHeader: Sendable, Hashable {
     package var revision: Int64
     package var raftTerm: UInt64
 
-    /// The responses inside a transaction's response have only a revision in their headers.
+    /// Creates a header. For a response nested in a transaction's response, only the revision is set.
     package init(
         clusterID: UInt64 = 0, memberID: UInt64 = 0, revision: Int64, raftTerm: UInt64 = 0
     ) {

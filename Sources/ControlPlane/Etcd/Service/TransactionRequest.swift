@@ -10,7 +10,7 @@ package struct TransactionRequest: Sendable {
         self.failure = failure
     }
 
-    /// One condition. On a range it has to hold for every key in it.
+    /// One condition. A condition on a range must hold for every key in the range.
     package struct Compare: Sendable, Hashable {
         package var range: KeyRange
         package var relation: Relation

@@ -1,7 +1,7 @@
 /// The keys to watch, and the revision to start from.
 package struct WatchRequest: Sendable, Hashable {
     package var range: KeyRange
-    /// The first revision to report; 0 for changes from now on.
+    /// The first revision to report; 0 to report only future changes.
     package var startRevision: Int64 = 0
     package var withPrevious = false
     /// Kinds of events that are not wanted.
@@ -20,9 +20,9 @@ package struct WatchRequest: Sendable, Hashable {
 package struct KeyValueEvent: Sendable {
     package enum Kind: Sendable { case put, delete }
     package var kind: Kind
-    /// For a deletion, this has only the key, and the deletion's revision as `modRevision`.
+    /// The key and its new value. For a deletion, only the key and `modRevision` (the deletion's revision) are set.
     package var keyValue: KeyValue
-    /// What the key held before, if asked for.
+    /// The key's previous value, if the watch requested it.
     package var previous: KeyValue?
 
     package init(kind: Kind, keyValue: KeyValue, previous: KeyValue?) {
@@ -32,8 +32,8 @@ package struct KeyValueEvent: Sendable {
     }
 }
 
-/// One response of a watch: the events of one revision (of several, in order, while catching up),
-/// or a progress notification.
+/// One response of a watch: either events or a progress notification. The events belong to one revision, or to several
+/// revisions in order while the watch is catching up.
 package struct WatchResponse: Sendable {
     package var header: ResponseHeader
     /// Empty in a progress notification: all events up to `header.revision` have been sent.
@@ -56,13 +56,13 @@ package protocol KeyValueWatch: Sendable {
     /// - Throws: `.compacted` when the start lies before the last compaction, `.cancelled` when the
     ///   reading task is cancelled.
     func nextResponse() async throws(EtcdError) -> WatchResponse?
-    /// Asks for a progress notification, once the watch has caught up.
+    /// Asks for a progress notification, which is sent once the watch has caught up.
     func requestProgress()
     func cancel()
 }
 
 extension KeyValueWatch {
-    /// The next events, of one or several whole revisions; nil once the watch is cancelled.
+    /// The next events, which cover one or more complete revisions; nil once the watch is cancelled.
     package func next() async throws(EtcdError) -> [KeyValueEvent]? {
         while let response = try await nextResponse() {
             if !response.isProgress { return response.events }

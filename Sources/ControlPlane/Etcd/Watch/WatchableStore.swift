@@ -2,12 +2,12 @@ import Simulation
 
 /// The store together with its watchers.
 ///
-/// Watchers see a transaction's writes when they are *published*: at once without a disk, otherwise
-/// after the disk has them. So no watcher sees a write that a crash could still undo.
+/// Watchers see a transaction's writes when the writes are *published*. That happens after they are written to disk, or
+/// immediately if there is no disk. As a result, no watcher sees a write that a crash could still undo.
 ///
 /// **Invariants**
 /// 1. Revisions are published in order, each once; `published` ≤ the store's revision.
-/// 2. A watcher gets every revision from its start on that concerns it, once and in order.
+/// 2. A watcher gets every matching revision at or after its start revision, once and in order.
 final class WatchableStore: Sendable {
     let simulation: Simulation
     let machine: Confined<EtcdStateMachine>
@@ -51,12 +51,12 @@ final class WatchableStore: Sendable {
         for watcher in state.value.watchers { watcher.deliver(records, of: revision) }
     }
 
-    /// Resets the store to `contents`, all of whose revisions have already been published.
+    /// Resets the store to `contents`. All revisions in `contents` must already have been published.
     func restore(_ contents: DiskContents) throws(EtcdError) {
         machine.value = try EtcdStateMachine(restoring: contents, now: simulation.now)
     }
 
-    /// Replaces the state with another member's, and sends watchers the revisions in between.
+    /// Replaces the state with another member's state, and sends watchers the revisions that they missed.
     func replace(_ contents: DiskContents) throws(EtcdError) {
         try restore(contents)
         state.value.published = machine.value.store.revision
@@ -108,7 +108,7 @@ final class WatchableStore: Sendable {
         return (events, max(start, published + 1))
     }
 
-    /// The events that `request` asks for among the writes of one revision.
+    /// The events from one revision's writes that match `request`.
     func events(of records: ArraySlice<Record>, for request: WatchRequest) -> [KeyValueEvent] {
         var events: [KeyValueEvent] = []
         for record in records where request.wants(record) {

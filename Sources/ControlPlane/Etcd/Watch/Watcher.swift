@@ -23,13 +23,13 @@ final class Watcher: KeyValueWatch {
 
     private struct State {
         var phase: Phase
-        /// The first revision that was neither delivered nor read.
+        /// The next revision to deliver or to read from the history.
         var nextRevision: Int64
         /// Whether a progress notification was requested while events were still pending.
         var owesProgress = false
         /// Whether anything was sent since the last progress check.
         var wasTold = false
-        /// Why the watch has ended, unless the whole store has failed.
+        /// The error that ended this watch. If the whole store fails, the store holds that error instead.
         var failure: EtcdError?
     }
 
@@ -104,7 +104,7 @@ final class Watcher: KeyValueWatch {
         store.remove(self)
     }
 
-    /// Ends the watch, and tells the reader the reason.
+    /// Ends the watch, and reports `failure` to the reader.
     func end(_ failure: EtcdError? = nil) {
         state.value.phase = .over
         state.value.failure = failure

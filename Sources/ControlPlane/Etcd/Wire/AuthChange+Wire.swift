@@ -36,7 +36,7 @@ extension AuthChange {
         }
     }
 
-    /// The request of `method` in `fields`.
+    /// Decodes the request for `method` from `fields`.
     package init(_ method: AuthMethod, _ fields: WireFields) throws(WireError) {
         let name = method == .authEnable || method == .authDisable ? "" : try fields.text(1)
         self =

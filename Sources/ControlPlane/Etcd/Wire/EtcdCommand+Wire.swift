@@ -1,9 +1,9 @@
 import Encoding
 
-/// A log entry as bytes: what members send each other, and what their disks keep.
+/// Encodes a log entry in the format that members send to each other and store on disk.
 ///
 /// The number of the action's field identifies the kind of entry, and field 100 identifies the
-/// caller. The numbers up to 1301 are upstream's. Upstream stores membership changes separately.
+/// caller. Field numbers up to 1301 match upstream. Upstream stores membership changes separately.
 ///
 /// Upstream: etcd api/etcdserverpb/raft_internal.proto `InternalRaftRequest`.
 extension EtcdCommand: WireMessage {

@@ -24,7 +24,7 @@ extension WireFields {
         try message(1) ?? ResponseHeader(revision: 0)
     }
 
-    /// Reads a key range. The arguments are the field numbers of its first key and its end.
+    /// Reads a key range. `key` and `end` are the protobuf field numbers of the range's start and end.
     func range(_ key: Int, _ end: Int) throws(WireError) -> KeyRange {
         KeyRange(key: try bytes(key), rangeEnd: try bytes(end))
     }

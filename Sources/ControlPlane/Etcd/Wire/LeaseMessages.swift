@@ -4,9 +4,9 @@ package import Encoding
 ///
 /// Upstream: etcd api/etcdserverpb/rpc.proto `service Lease`.
 package struct LeaseGrantRequest: WireMessage, Hashable {
-    /// Unit: seconds.
+    /// The requested time to live, in seconds.
     package var timeToLive: Int64
-    /// 0 lets the server choose one.
+    /// The lease ID; 0 lets the server choose it.
     package var id: Int64
 
     package init(timeToLive: Int64, id: Int64) {

@@ -96,10 +96,10 @@ extension HashResponse: WireMessage {
     }
 }
 
-/// A piece of a snapshot; the pieces in their order are the file.
+/// A piece of a snapshot. Concatenating the pieces in order gives the file.
 package struct SnapshotPiece: WireMessage {
     package var header: ResponseHeader
-    /// Unit: bytes that follow in later pieces.
+    /// The number of bytes that follow in later pieces.
     package var remaining: Int
     package var bytes: [UInt8]
     package var version: String

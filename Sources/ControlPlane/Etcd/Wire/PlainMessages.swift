@@ -7,7 +7,7 @@ package struct EmptyMessage: WireMessage, Hashable {
     package func write(to writer: inout WireWriter) {}
 }
 
-/// A message with an id as its only field: of a lease, or of a member.
+/// A message whose only field is the ID of a lease or a member.
 package struct IDMessage: WireMessage, Hashable {
     package var id: UInt64
 
@@ -16,7 +16,7 @@ package struct IDMessage: WireMessage, Hashable {
     package func write(to writer: inout WireWriter) { writer.uint(1, id) }
 }
 
-/// A message with a name as its only field: of a user, or of a role.
+/// A message whose only field is the name of a user or a role.
 package struct NameMessage: WireMessage, Hashable {
     package var name: String
 

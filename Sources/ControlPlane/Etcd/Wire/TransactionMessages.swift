@@ -49,7 +49,7 @@ extension TransactionRequest.Compare: WireMessage {
 }
 
 extension TransactionRequest.Compare.Target {
-    /// The target's own number in a message.
+    /// The number that identifies this target in a message.
     fileprivate var number: Int {
         switch self {
         case .version: 0

@@ -13,7 +13,7 @@ package import Encoding
 /// ```
 /// Upstream: etcd api/etcdserverpb/rpc.proto `WatchRequest`.
 package enum WatchStreamRequest: Sendable, WireMessage {
-    /// Opens a watch; with id 0 the server chooses one.
+    /// Opens a watch. If `id` is 0, the server chooses the ID.
     case create(WatchRequest, id: Int64, fragments: Bool)
     case cancel(id: Int64)
     /// Requests a progress notification for the stream's watches.

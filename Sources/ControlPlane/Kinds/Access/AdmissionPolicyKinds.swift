@@ -30,7 +30,7 @@ enum AdmissionPolicyKinds {
     private static let ruleDefaults = DefaultFields(
         "admissionregistration/v1.NamedRuleWithOperations")
 
-    /// Both kinds of policies have the same defaults.
+    /// Sets the defaults, which are the same for validating and mutating policies.
     @Sendable private static func fillPolicy(_ object: inout Object) {
         object.edit("spec") { spec in
             policyDefaults.fill(&spec)
@@ -177,7 +177,7 @@ enum AdmissionPolicyKinds {
         return errors
     }
 
-    /// Validates an audit annotation. Its full key combines the policy's name and its own key.
+    /// Validates an audit annotation. The full key consists of the policy's name and the annotation's `key`.
     private static func annotation(
         _ item: Field, of policy: String, _ declared: [String: CELType]
     ) -> [FieldError] {
@@ -193,7 +193,7 @@ enum AdmissionPolicyKinds {
                 missing: "valueExpression is not specified")
     }
 
-    /// Validates each variable, which may use only the variables before it.
+    /// Validates the variables. Each variable may refer only to earlier variables.
     private static func variables(_ spec: Value?, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
         var before: [Value] = []

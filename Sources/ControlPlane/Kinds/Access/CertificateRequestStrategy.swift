@@ -3,7 +3,7 @@ import Encoding
 import PKI
 import Simulation
 
-/// The strategy for CertificateSigningRequests: created, approved or denied, then signed.
+/// The strategy for CertificateSigningRequests. A request is created, then approved or denied, and then signed.
 ///
 /// ```
 ///   POST ──▶ pending ──/approval──▶ Approved ──/status (certificate)──▶ issued
@@ -15,7 +15,7 @@ import Simulation
 /// pkg/apis/certificates/validation/validation.go.
 struct CertificateRequestStrategy: Strategy {
     let hasStatus = true
-    /// Neither the immutable spec nor the status is tracked in `managedFields`.
+    /// Neither the status nor the immutable spec is tracked in `managedFields`.
     let unmanagedMembers = ["spec", "status"]
     private static let legacySigner = "kubernetes.io/legacy-unknown"
     private static let decisions: Set<String> = ["Approved", "Denied"]

@@ -179,7 +179,7 @@ enum FlowControlKinds {
 
     private static let queuesMax = 10_000_000
 
-    /// Shuffle sharding: a flow gets `handSize` of the queues and waits in the shortest.
+    /// Validates the shuffle sharding settings. Each flow is assigned `handSize` queues and waits in the shortest one.
     @Findings
     private static func queuing(_ queuing: Field) -> [FieldError] {
         let queues = queuing["queues"]

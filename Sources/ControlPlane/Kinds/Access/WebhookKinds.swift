@@ -67,7 +67,7 @@ package enum WebhookKinds {
             : []
     }
 
-    /// The versions of reviews that a webhook understands.
+    /// Validates the list of review versions that a webhook supports.
     @Findings
     package static func reviewVersions(_ versions: Field) -> [FieldError] {
         if versions.isEmpty {
@@ -102,7 +102,7 @@ package enum WebhookKinds {
         rule["scope"].mayBeOneOf(Allowed.RuleWithOperations.scope)
     }
 
-    /// `*` must be the only entry.
+    /// If the list contains `*`, it must have no other entry.
     @Findings
     private static func star(_ list: Field, _ what: String) -> [FieldError] {
         list.mustBeSet()
@@ -111,7 +111,7 @@ package enum WebhookKinds {
         }
     }
 
-    /// `pods`, `pods/status`, `pods/*`, `*/scale`, `*`, `*/*`.
+    /// Validates resource patterns such as `pods`, `pods/status`, `pods/*`, `*/scale`, `*` and `*/*`.
     @Findings
     private static func resources(_ list: Field) -> [FieldError] {
         let names = list.texts

@@ -14,7 +14,7 @@ extension Field {
         }
     }
 
-    /// A condition of the shape that all newer kinds share: `meta/v1.Condition`.
+    /// Validates one `meta/v1.Condition`, the condition type that all newer kinds share.
     ///
     /// Upstream: kubernetes apimachinery/pkg/apis/meta/v1/validation/validation.go ValidateCondition.
     @Findings

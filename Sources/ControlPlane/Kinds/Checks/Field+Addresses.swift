@@ -8,7 +8,7 @@ package import Encoding
 ///   2001:DB8:0::1                   2001:db8::1, with a warning
 ///   10.9.8.7/24                     ambiguous (10.9.8.0/24 or 10.9.8.7/32), with a warning
 /// ```
-/// An address used as an object's name, and the cluster's own ranges, must be canonical.
+/// The canonical form is required in an object's name and in the cluster's own ranges.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/validation/ip.go.
 extension Field {
@@ -47,7 +47,7 @@ extension Field {
             ] : []
     }
 
-    /// A CIDR in canonical form.
+    /// The value must be a CIDR in canonical form.
     @Findings
     func mustBeExactBlock() -> [FieldError] {
         if let block = AddressBlock(text) {
@@ -102,7 +102,7 @@ extension Field {
 }
 
 extension NetworkAddress {
-    /// An address in any form that Kubernetes has ever accepted.
+    /// Parses an address in any form that Kubernetes has ever accepted.
     package init?(lenient text: String) {
         guard
             let address = NetworkAddress(text)
@@ -120,7 +120,7 @@ extension NetworkAddress {
 }
 
 extension AddressBlock {
-    /// A block in any form that Kubernetes has ever accepted.
+    /// Parses a CIDR in any form that Kubernetes has ever accepted.
     init?(lenient text: String) {
         let end = text.firstIndex(of: "/") ?? text.endIndex
         let address = String(text[..<end])

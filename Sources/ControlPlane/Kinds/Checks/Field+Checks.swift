@@ -7,15 +7,15 @@ package import API
 extension Field {
     func mustBeSet(_ detail: String = "") -> [FieldError] { isEmpty ? [required(detail)] : [] }
 
-    /// Checks the text against `rule`, which is one of `Names`. An empty text is checked too.
+    /// Checks the text against `rule`, a function from `Names`. An empty text is checked too.
     package func mustObey(_ rule: (String) -> [String]) -> [FieldError] {
         rule(text).map { .invalid(path, .string(text), $0) }
     }
 
-    /// Checks the text against `rule`, unless it is missing or empty.
+    /// Checks the text against `rule`. A missing or empty text is accepted.
     func mayObey(_ rule: (String) -> [String]) -> [FieldError] { isEmpty ? [] : mustObey(rule) }
 
-    /// Checks the text against `rule` if it is present, even if it is empty.
+    /// Checks the text against `rule`. A missing text is accepted, but an empty text is checked.
     func mustObeyIfSet(_ rule: (String) -> [String]) -> [FieldError] {
         isSet ? mustObey(rule) : []
     }
@@ -27,8 +27,8 @@ extension Field {
 
     // MARK: - Closed sets
 
-    /// The value must be one of `supported`. The error is Required if it is missing, and
-    /// NotSupported otherwise.
+    /// The value must be one of `supported`. A missing value gets a Required error, and an unsupported value gets a
+    /// NotSupported error.
     package func mustBeOneOf(_ supported: String...) -> [FieldError] { mustBeOneOf(supported) }
 
     func mustBeOneOf(_ supported: [String]) -> [FieldError] {
@@ -64,12 +64,12 @@ extension Field {
 
     func mustBeID() -> [FieldError] { mustBeWithin(0...Int(Int32.max)) }
 
-    /// A missing number counts as 0, which is not a valid port.
+    /// The value must be a port number. A missing value is treated as 0, which is invalid.
     func mustBePortNumber() -> [FieldError] {
         Names.portNumber(number ?? 0).map { invalid($0, showing: .int(Int64(number ?? 0))) }
     }
 
-    /// A port by number or by name.
+    /// The value must be a port number or a port name.
     func mustBePort() -> [FieldError] {
         isSet && number == nil ? mustObey(Names.portName) : mustBePortNumber()
     }
@@ -106,7 +106,7 @@ extension Field {
         }
     }
 
-    /// Unit: bytes, of all annotations together. Source: `TotalAnnotationSizeLimitB`.
+    /// The maximum total size of an object's annotations, in bytes. Source: `TotalAnnotationSizeLimitB`.
     private static let annotationBytesMax = 256 * 1024
 
     @Findings
@@ -124,7 +124,7 @@ extension Field {
         }
     }
 
-    /// A label selector: operators, values, keys.
+    /// Validates the operators, values and keys of a label selector.
     @Findings
     func mustBeSelector() -> [FieldError] {
         self["matchLabels"].mustBeLabels()
@@ -139,7 +139,7 @@ extension Field {
         }
     }
 
-    /// A selector's requirement: values for `In` and `NotIn`, none for `Exists` and `DoesNotExist`.
+    /// Validates a selector requirement. `In` and `NotIn` need values; `Exists` and `DoesNotExist` must have none.
     @Findings
     func mustHaveValuesOfOperator() -> [FieldError] {
         let values = self["values"]
@@ -163,7 +163,7 @@ extension Field {
         "kubernetes", "orphan", "foregroundDeletion",
     ]
 
-    /// A finalizer's name needs a domain prefix, unless it is one of Kubernetes' own.
+    /// A finalizer's name needs a domain prefix, unless Kubernetes itself defines the finalizer.
     ///
     /// Upstream: kubernetes pkg/apis/core/validation/validation.go validateKubeFinalizerName.
     package func mustBeFinalizer() -> [FieldError] {
@@ -179,8 +179,8 @@ extension Field {
 
     // MARK: - Changes
 
-    /// `old` is the value of the same field before the update. The message shows the new one, as Go
-    /// prints a struct of the type `name` if one is given.
+    /// The value must equal `old`, which is the field's value before the update. The error shows the new value. If
+    /// `name` is given, the value is formatted as a Go struct of that type.
     package func mustNotChange(from old: Value?, shownAs name: String? = nil) -> [FieldError] {
         if value == old { return [] }
         return [invalid("field is immutable", showing: name.map { GoStruct.shown(value, as: $0) })]
@@ -209,13 +209,13 @@ enum Resources {
         !name.contains("/") || name.contains("kubernetes.io/")
     }
 
-    /// Extended resources, such as those that a device plugin advertises.
+    /// Whether `name` is an extended resource, such as one that a device plugin advertises.
     static func isExtended(_ name: String) -> Bool {
         !isNative(name) && !name.hasPrefix("requests.")
             && Names.qualifiedName("requests." + name).isEmpty
     }
 
-    /// Resources counted in whole units.
+    /// Whether the resource is counted in whole units.
     static func isCounted(_ name: String) -> Bool { counted.contains(name) || isExtended(name) }
 
     /// Whether the limit may be higher than the request.

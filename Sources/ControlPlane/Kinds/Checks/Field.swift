@@ -6,8 +6,8 @@ package import API
 /// let port = Field(service)["spec"]["ports"].items[0]["port"]
 /// port.mustBePortNumber()        // spec.ports[0].port: Invalid value: 0: must be between ...
 /// ```
-/// The members that return a `FieldError` build one error; the checks, whose names begin with
-/// `must`, return what they find (`Field+Checks.swift`).
+/// A method that returns a `FieldError` builds one error. A check, whose name begins with `must`, returns all errors
+/// that it finds (`Field+Checks.swift`).
 package struct Field {
     package let value: Value?
     package let path: FieldPath
@@ -23,7 +23,7 @@ package struct Field {
         return Field(member, member.object == nil ? path.leaf(name) : path.child(name))
     }
 
-    /// The field `name`, which error messages call `shown`.
+    /// The field `name`. Error messages show `shown` instead of `name`.
     func named(_ name: String, _ shown: String) -> Field { Field(value[name], path.child(shown)) }
 
     /// The map's entry for `key`, with a path such as `limits[cpu]`.
@@ -66,7 +66,7 @@ package struct Field {
         .duplicate(path, shown ?? value ?? "")
     }
     func notFound() -> FieldError { .notFound(path, .string(text)) }
-    /// The message shows `shown`, or else the value.
+    /// Builds a NotSupported error that shows `shown`, or the field's value if `shown` is nil.
     package func notSupported(_ supported: [String], showing shown: Value? = nil) -> FieldError {
         .notSupported(path, shown ?? value ?? "", supported: supported)
     }
@@ -74,7 +74,7 @@ package struct Field {
     func tooMany(_ limit: Int) -> FieldError {
         .tooMany(path, count: value.array?.count ?? 0, limit: limit)
     }
-    /// The message shows `shown`, or else the value.
+    /// Builds an Invalid error that shows `shown`, or the field's value if `shown` is nil.
     package func invalid(_ detail: String, showing shown: Value? = nil) -> FieldError {
         .invalid(path, shown ?? value ?? .null, detail)
     }

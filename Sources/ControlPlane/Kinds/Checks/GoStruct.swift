@@ -1,9 +1,9 @@
 package import API
 import Encoding
 
-/// Formats an object as Go prints upstream's internal types, which have no JSON tags.
+/// Formats an object in the way that Go prints upstream's internal types. Those types have no JSON tags.
 ///
-/// Some messages show a whole object, or the difference of two. For an internal type they show
+/// Some messages show a whole object, or a diff of two objects. For an internal type they show
 /// every field, capitalized, even if it has its zero value:
 /// ```
 /// {"Key":"a","Operator":"Exists","Value":"b","Effect":"","TolerationSeconds":null}
@@ -27,7 +27,7 @@ package enum GoStruct {
         return .object(object)
     }
 
-    /// Fields that have another position in the internal type, each with the field it follows.
+    /// The fields that have a different position in the internal type. Each maps to its predecessor in that type.
     private static let moved: [String: KeyValuePairs<String, String>] = [
         "core/v1.PodSpec": [
             "SetHostnameAsFQDN": "Subdomain", "PreemptionPolicy": "Priority",
@@ -73,7 +73,7 @@ package enum GoStruct {
 
     /// The diff from `old` to `new`, for appending to a message; empty if they are equal.
     ///
-    /// `hidden` are fields of the type that the diff omits.
+    /// The diff omits the fields in `hidden`.
     static func difference(
         _ old: Value?, _ new: Value?, as typeName: String, hidden: Set<String> = []
     ) -> String {
@@ -113,8 +113,8 @@ package enum GoStruct {
         }
     }
 
-    /// Formats a value that is either a JSON schema or an alternative. The internal type has a
-    /// field for each.
+    /// Formats a value that may be a JSON schema or something else (a list of schemas, or a boolean). The internal type
+    /// has a separate field for each case.
     private static func choice(_ value: Value, _ field: FieldSchema) -> Value {
         func schema(_ value: Value) -> Value {
             shown(value, as: "apiextensions/v1.JSONSchemaProps")
@@ -156,8 +156,8 @@ package enum GoStruct {
         "gmsa", "id", "iqn", "os", "pd", "rbd", "se", "ssl", "tcp", "tty", "uid", "url",
     ]
 
-    /// `clusterIP` is `ClusterIP`, `uid` is `UID`, `dnsPolicy` is `DNSPolicy`, `$ref` is `Ref`,
-    /// `x-kubernetes-list-type` is `XListType`.
+    /// Converts a JSON field name to its Go name: `clusterIP` to `ClusterIP`, `uid` to `UID`, `dnsPolicy` to
+    /// `DNSPolicy`, `$ref` to `Ref`, and `x-kubernetes-list-type` to `XListType`.
     package static func goName(_ name: String) -> String {
         if let known = names[name] { return known }
         let parts = name.split { $0 == "-" || $0 == "$" }.map(String.init)

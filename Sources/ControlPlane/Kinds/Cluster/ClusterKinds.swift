@@ -91,7 +91,7 @@ struct NamespaceStrategy: Strategy {
 ///
 /// Upstream: kubernetes pkg/registry/core/node/strategy.go.
 struct NodeStrategy: Strategy {
-    /// False so that a new node keeps its status. This strategy itself protects the status on updates.
+    /// False, so that a new node keeps its status. On updates, the strategy's own code protects the status.
     var hasStatus: Bool { false }
     var selectableFields: [String] { ["spec.unschedulable"] }
     private static let node = DefaultFields("core/v1.Node")

@@ -31,7 +31,7 @@ enum ConfigKinds {
         "leases.coordination.k8s.io": KindRules(
             hasStatus: false, allowsCreateOnUpdate: true, allowsUnconditionalUpdate: false,
             stamp: { lease, _, _ in
-                // Coordinated leader election is off, as upstream's feature gate is.
+                // Drop the fields of coordinated leader election, because upstream's feature gate for it is off.
                 for name in ["strategy", "preferredHolder"] { lease["spec"][name] = nil }
             }, validation: lease),
         "priorityclasses.scheduling.k8s.io": KindRules(
@@ -41,7 +41,7 @@ enum ConfigKinds {
             updateValidation: priorityClassUpdate),
     ]
 
-    /// Unit: bytes, of all the values of a ConfigMap or Secret. Source: `MaxSecretSize`.
+    /// The maximum total size of the values in a ConfigMap or Secret, in bytes. Source: `MaxSecretSize`.
     private static let sizeLimit = 1024 * 1024
 
     // MARK: ConfigMap
@@ -69,7 +69,7 @@ enum ConfigKinds {
         Names.configMapKey(key).map { entry.invalid($0, showing: .string(key)) }
     }
 
-    /// The total decoded size of a map's base64 values. Unit: bytes.
+    /// The total decoded size of a map's base64 values, in bytes.
     private static func decodedCount(_ map: Field) -> Int {
         map.keys.reduce(0) { sum, key in
             let text = map.entry(key).text.utf8
@@ -140,7 +140,7 @@ enum ConfigKinds {
         }
     }
 
-    /// Registry credentials must be JSON; the error does not show them.
+    /// Checks that registry credentials are valid JSON. The error does not reveal the credentials.
     private static func registryLogins(_ entry: Field) -> [FieldError] {
         guard entry.isSet, let bytes = Base64.decode(entry.text) else { return [] }
         let text = String(decoding: bytes, as: UTF8.self)
@@ -184,7 +184,7 @@ enum ConfigKinds {
         }
     }
 
-    /// For containers, the default limit is the maximum and the default request is the default limit.
+    /// Sets the defaults for containers: `default` falls back to `max`, and `defaultRequest` to `default`, then `min`.
     @Sendable private static func limitRange(_ object: inout Object) {
         object.edit("spec") { spec in
             spec.editItems("limits") { item in
@@ -266,7 +266,7 @@ enum ConfigKinds {
     }
 }
 
-/// The priority classes that every cluster has. No other class may begin with `system-`.
+/// The priority classes that every cluster has. No other class name may begin with `system-`.
 package enum SystemPriorities {
     /// The value of each class.
     package static let byName = [

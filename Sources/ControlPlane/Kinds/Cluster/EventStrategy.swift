@@ -11,7 +11,7 @@ struct EventStrategy: Strategy {
         Self.problems(Field(object))
     }
 
-    /// Unit: bytes. Source: `ReportingInstanceLengthLimit` and others.
+    /// The maximum length of a reporting field, in bytes. Source: `ReportingInstanceLengthLimit` and others.
     private static let lengthMax = 128
     private static let noteLengthMax = 1024
 
@@ -82,7 +82,7 @@ struct EventStrategy: Strategy {
             ? namespace(object) : Self.change(Field(object), Field(old))
     }
 
-    /// The immutable fields, with their `core/v1` names and, for objects, their types.
+    /// The immutable fields. `older` is the field's name in `core/v1`. `type` is set if the field is an object.
     private static let frozen: [(name: String, older: String, type: String?)] = [
         ("regarding", "involvedObject", "core/v1.ObjectReference"), ("reason", "reason", nil),
         ("note", "message", nil), ("deprecatedSource", "source", "core/v1.EventSource"),

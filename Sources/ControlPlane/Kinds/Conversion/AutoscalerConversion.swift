@@ -20,7 +20,7 @@ package enum AutoscalerConversion {
     /// The kind in both versions.
     package static var kinds: [GroupVersionKind] { [v1, v2] }
 
-    /// Converts an autoscaler of the other version to `version`, and sets no defaults.
+    /// Converts an autoscaler from the other API version to `version`, without setting defaults.
     package static func convert(_ object: Value, to version: GroupVersion) -> Value {
         version.description == v1.apiVersion ? toV1(object) : toV2(object)
     }
@@ -83,7 +83,7 @@ package enum AutoscalerConversion {
                 }))
     }
 
-    /// A metric in the format of the `v1` annotation, in which the target's fields are next to the name.
+    /// Converts a metric to the `v1` annotation format, in which the target fields are siblings of the name.
     private static func oldSpec(_ metric: Value) -> Value {
         let type = metric["type"].string ?? ""
         let name = member(of: type)
@@ -141,7 +141,7 @@ package enum AutoscalerConversion {
         return .object(Object([("type", .string(type)), (name, .object(old))]))
     }
 
-    /// `Resource` to `resource`, `ContainerResource` to `containerResource`.
+    /// The field name for a metric type: `resource` for `Resource`, `containerResource` for `ContainerResource`.
     private static func member(of type: String) -> String {
         type.prefix(1).lowercased() + type.dropFirst()
     }

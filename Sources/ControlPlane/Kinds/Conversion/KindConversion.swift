@@ -1,6 +1,6 @@
 package import API
 
-/// Converts a built-in kind whose served version has other fields than its stored version.
+/// Converts a built-in kind whose served and stored versions have different fields.
 package struct KindConversion: Sendable {
     /// The version that is kept in etcd.
     package let storageVersion: GroupVersion
@@ -24,7 +24,7 @@ package struct KindConversion: Sendable {
             toServed = { AutoscalerConversion.toV1($0) }
             toStored = {
                 var object = AutoscalerConversion.toV2($0)
-                // Fields that the annotations do not give get their defaults.
+                // Set the defaults for fields that the annotations do not provide.
                 BuiltInKinds.strategy(for: resource).setDefaults(&object)
                 return object
             }
@@ -32,7 +32,7 @@ package struct KindConversion: Sendable {
         }
     }
 
-    /// The object with another `apiVersion`, if it has one.
+    /// Replaces the object's `apiVersion` if the object has that field.
     package static func renamed(_ object: Value, to version: GroupVersion) -> Value {
         guard object["apiVersion"] != nil else { return object }
         var object = object

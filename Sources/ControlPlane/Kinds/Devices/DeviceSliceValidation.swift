@@ -6,7 +6,7 @@ import API
 enum DeviceSliceValidation {
     private static let devicesMax = 128
     private static let attributesMax = 32
-    /// Unit: bytes. Source: `DeviceAttributeMaxValueLength`.
+    /// The maximum length of an attribute's value, in bytes. Source: `DeviceAttributeMaxValueLength`.
     private static let attributeBytesMax = 64
     private static let places = ["nodeName", "nodeSelector", "allNodes", "perDeviceNodeSelection"]
     private static let placeText =
@@ -42,7 +42,7 @@ enum DeviceSliceValidation {
         spec["nodeName"].mustNotChange(from: before["nodeName"])
     }
 
-    /// Validates the pool that a slice belongs to. A newer generation replaces all slices of a pool.
+    /// Validates the slice's pool. A newer pool generation replaces all existing slices of the pool.
     @Findings
     private static func pool(_ pool: Field) -> [FieldError] {
         poolName(pool["name"])
@@ -128,7 +128,7 @@ enum DeviceSliceValidation {
         ]
     }
 
-    /// Validates a set of shared counters, or a device's consumption of such a set.
+    /// Validates a set of shared counters, or the counters that a device consumes from such a set.
     @Findings
     private static func counters(_ set: Field, _ name: String) -> [FieldError] {
         set[name].mustBeSetAndObey(Names.dns1123Label)

@@ -45,7 +45,7 @@ enum DeviceStatusValidation {
         result["device"].mustObey(Names.dns1123Label)
     }
 
-    /// Validates `reservedFor`: empty until the claim is allocated, and without duplicates.
+    /// Validates `reservedFor`, which must be empty until the claim is allocated and must have no duplicates.
     @Findings
     private static func users(_ users: Field, isAllocated: Bool) -> [FieldError] {
         if users.items.count > usersMax { users.tooMany(usersMax) }

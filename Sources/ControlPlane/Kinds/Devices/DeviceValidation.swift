@@ -200,7 +200,7 @@ enum DeviceValidation {
 }
 
 extension Field {
-    /// An attribute name such as `model`, or `gpu.example.com/model` with a domain.
+    /// Validates an attribute name, which may have a domain: `model` or `gpu.example.com/model`.
     @Findings
     func mustBeAttributeName(isQualified: Bool = false) -> [FieldError] {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)

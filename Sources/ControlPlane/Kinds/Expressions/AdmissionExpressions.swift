@@ -1,7 +1,7 @@
 package import API
 package import CEL
 
-/// The CEL environment of admission: its functions, its variables and their values for a request.
+/// The CEL environment for admission. It defines the functions, the variables and the variables' values for a request.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/cel/compile.go.
 package enum AdmissionExpressions {
@@ -16,8 +16,8 @@ package enum AdmissionExpressions {
         return table
     }()
 
-    /// The functions plus the types that mutations construct: `JSONPatch`, `Object`, and the types
-    /// of its fields. The field types are named by their paths and accept any content.
+    /// The functions, plus the types that a mutation can construct: `JSONPatch`, `Object`, and a type for each field of
+    /// `Object`. A field's type is named after the field's path and accepts any content.
     ///
     /// Upstream: kubernetes apiserver/pkg/cel/mutation/typeresolver.go, jsonpatch.go.
     package static let mutationFunctions: FunctionTable = {

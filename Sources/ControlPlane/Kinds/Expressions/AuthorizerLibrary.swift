@@ -139,7 +139,7 @@ private struct GroupCheckValue: CELOpaque {
     }
 }
 
-/// An authorization check on a resource, complete except for its verb.
+/// An authorization check on a resource, with everything specified except the verb.
 struct ResourceCheckValue: CELOpaque {
     static let typeName = "kubernetes.authorization.ResourceCheck"
     let authorizer: any Authorizer

@@ -20,9 +20,9 @@ package struct MatchConditions: Sendable {
         }
     }
 
-    /// False if one condition does not hold.
+    /// Whether all conditions are true.
     ///
-    /// - Throws: The evaluation error, if a condition fails and no condition is false.
+    /// - Throws: The evaluation error, if a condition cannot be evaluated and no other condition is false.
     package func hold(_ lookup: Evaluator.Lookup, _ budget: inout Budget) throws(CELError) -> Bool {
         var failures: [String] = []
         for (expression, program) in programs {

@@ -6,7 +6,7 @@ import Encoding
 /// Upstream: kubernetes pkg/apis/networking/validation/validation.go ValidateServiceCIDR and
 /// ValidateIPAddress.
 enum AddressValidation {
-    /// One range, or one of each family.
+    /// A ServiceCIDR must have one range, or one range for each IP family.
     @Findings
     static func ranges(_ object: Value) -> [FieldError] {
         let ranges = Field(object)["spec"]["cidrs"]

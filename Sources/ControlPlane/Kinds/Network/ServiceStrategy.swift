@@ -1,6 +1,6 @@
 package import API
 
-/// The rules for Services, except for the addresses and ports that the allocator hands out.
+/// The strategy for Services. It does not allocate addresses or ports; the allocator does that.
 ///
 /// Upstream: kubernetes pkg/registry/core/service/strategy.go, storage/alloc.go and
 /// pkg/apis/core/v1/defaults.go SetDefaults_Service.
@@ -157,7 +157,7 @@ package enum ServiceDefaults {
         }
     }
 
-    /// Keeps the values that the server allocated if an update omits them.
+    /// If an update omits values that the server allocated, copies them from the old Service.
     ///
     /// Upstream: `patchAllocatedValues`, `normalizeClusterIPs`, `dropTypeDependentFields`.
     package static func carryAllocated(_ object: inout Object, old: Value) {
@@ -183,7 +183,7 @@ package enum ServiceDefaults {
         }
     }
 
-    /// The fields that only some Services have, each with the condition for having it.
+    /// The fields that only some Services have. Each is paired with a test for whether a Service should have it.
     private static let conditional: [(field: String, isWanted: @Sendable (Value?) -> Bool)] = [
         ("externalTrafficPolicy", isOpen), ("allocateLoadBalancerNodePorts", isBalanced),
         ("loadBalancerClass", isBalanced),
@@ -212,7 +212,7 @@ package enum ServiceDefaults {
         }
     }
 
-    /// Drops fields that only the previous Service type needed, unless the update changes them.
+    /// Drops the fields that the new Service type no longer needs, unless the update changes those fields.
     private static func dropUnwanted(_ spec: inout Object, _ before: Value?) {
         for (field, isWanted) in conditional
         where isWanted(before) && !isWanted(.object(spec)) && spec[field] == before[field] {

@@ -21,7 +21,7 @@ enum ServiceWarnings {
             + spec["loadBalancerSourceRanges"].items.flatMap { $0.cidrWarnings() }
     }
 
-    /// The blocks of addresses that a NetworkPolicy names.
+    /// Returns warnings about non-canonical CIDRs in a NetworkPolicy.
     static func blocks(ofPolicy policy: Value) -> [String] {
         [("ingress", "from"), ("egress", "to")].flatMap { direction, peers in
             Field(policy)["spec"][direction].items.flatMap { $0[peers].items }.flatMap { peer in

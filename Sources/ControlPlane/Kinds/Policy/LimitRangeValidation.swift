@@ -57,7 +57,8 @@ enum LimitRangeValidation {
         }
     }
 
-    /// Pairs where `low` may not exceed `high`, with the error's field, shown value and wording.
+    /// Pairs of fields: `low` may not exceed `high`. For the error, `at` gives the field path,
+    /// `shown` is the field whose value is shown, and `names` is used in the message.
     private static let order:
         [(low: String, high: String, at: String, shown: String, names: (String, String))] = [
             ("min", "max", "min", "min", ("min", "max")),

@@ -45,7 +45,7 @@ enum PolicyKinds {
 
     private static let scalingRules = DefaultFields("autoscaling/v2.HPAScalingRules")
 
-    /// If `behavior` sets only one scaling direction, the other gets the default rules.
+    /// If `behavior` sets only one scaling direction, the other direction gets the default rules.
     private static func fillBehavior(_ behavior: inout Object) {
         let members = DefaultFields("autoscaling/v2.HorizontalPodAutoscalerBehavior")
         members.fill(&behavior)

@@ -33,7 +33,7 @@ enum BatchRows {
         return "Running"
     }
 
-    /// A Job without `completions` needs one of its `parallelism` pods to succeed.
+    /// The COMPLETIONS cell. A Job without `completions` needs only one of its parallel pods to succeed.
     private static func completions(_ job: Value) -> String {
         let succeeded = job["status"]["succeeded"].int ?? 0
         if let wanted = job["spec"]["completions"].int { return "\(succeeded)/\(wanted)" }

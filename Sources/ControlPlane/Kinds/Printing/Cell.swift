@@ -21,7 +21,7 @@ package enum Cell {
         .string(value.string ?? fallback)
     }
 
-    /// A number or a text (`IntOrString`) as text.
+    /// Formats an `IntOrString` value as text.
     static func intOrString(_ value: Value?) -> String? {
         value.int.map(String.init) ?? value.string
     }
@@ -30,10 +30,10 @@ package enum Cell {
         value.array?.count ?? value.object?.count ?? 0
     }
 
-    /// Items with commas between.
+    /// Joins the texts with commas.
     static func joined(_ texts: [String]) -> Value { .string(texts.joined(separator: ",")) }
 
-    /// `app=web,tier=front` in the order of the keys, `<none>` for no label.
+    /// Formats labels as `app=web,tier=front`, sorted by key, or as `<none>` if there are none.
     static func labels(_ map: Value?) -> Value {
         guard let object = map.object, !object.isEmpty else { return none }
         return joined(object.sorted.map { "\($0.name)=\($0.value.string ?? "")" })
@@ -74,7 +74,7 @@ package enum Cell {
         object["status"]["conditions"]?.item(where: "type", is: type)
     }
 
-    /// `RWO,ROX` for the access modes of a volume, each once.
+    /// Formats a volume's access modes without duplicates, as in `RWO,ROX`.
     static func accessModes(_ modes: Value?) -> Value {
         let short = [
             "ReadWriteOnce": "RWO", "ReadOnlyMany": "ROX", "ReadWriteMany": "RWX",

@@ -35,7 +35,7 @@ enum EventRows {
 
     private static func eventTime(_ event: Value) -> String? { event["eventTime"].string }
 
-    /// `component, host`, from the source or from the newer reporting fields.
+    /// Formats the Event's origin as `component, host`, using its source or the newer reporting fields.
     private static func source(_ event: Value) -> String {
         let source = event["source"] ?? event["deprecatedSource"]
         let component =
@@ -49,7 +49,6 @@ enum EventRows {
         text.flatMap { $0.isEmpty ? nil : $0 }
     }
 
-    /// Without the white space around it.
     private static func trimmed(_ text: String) -> String {
         let kept = text.drop { $0.isWhitespace }
         guard let last = kept.lastIndex(where: { !$0.isWhitespace }) else { return "" }

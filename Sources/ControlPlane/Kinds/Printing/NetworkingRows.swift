@@ -16,7 +16,7 @@ enum NetworkingRows {
             ]
         },
         "ipaddresses.networking.k8s.io": TableDefinition("Name, ParentRef") { object, now in
-            // Upstream sends the age in a third cell that has no column.
+            // Upstream sends the age in a third cell, although the table has no third column.
             [
                 Cell.name(object), .string(parent(object["spec"]["parentRef"])),
                 Cell.age(object, now),

@@ -41,7 +41,7 @@ enum NodeRows {
         return words.joined(separator: ",")
     }
 
-    /// From `node-role.kubernetes.io/ROLE` and the older `kubernetes.io/role=ROLE`.
+    /// The node's roles, read from the labels `node-role.kubernetes.io/ROLE` and the older `kubernetes.io/role=ROLE`.
     private static func roles(_ node: Value) -> [String] {
         let prefix = "node-role.kubernetes.io/"
         var roles: Set<String> = []

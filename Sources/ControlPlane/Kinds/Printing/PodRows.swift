@@ -44,7 +44,7 @@ enum PodRows {
     }
 }
 
-/// What the READY, STATUS and RESTARTS cells say of a pod.
+/// The contents of a pod's READY, STATUS and RESTARTS cells.
 ///
 /// STATUS is the phase, unless something more specific applies: the pod's own reason, a scheduling
 /// gate, the first unfinished init container (`Init:1/3`, `Init:Error`), or the first waiting or
@@ -54,7 +54,7 @@ struct PodSummary {
     private(set) var total: Int
     private(set) var reason: String
     private(set) var restarts = 0
-    /// The latest time at which a restarted container had terminated, in RFC 3339 format.
+    /// The latest time at which a container terminated and was then restarted, in RFC 3339 format.
     private(set) var lastRestart: String?
 
     init(_ pod: Value) {
@@ -78,7 +78,7 @@ struct PodSummary {
         }
     }
 
-    /// Once the pod is initialized, the restarts of sidecars are added to those of regular containers.
+    /// The sidecars' restart count. Once the pod is initialized, this number is added to the regular containers' count.
     private var sidecarRestarts = 0
     private var lastSidecarRestart: String?
 

@@ -19,7 +19,7 @@ enum PolicyRows {
         ]
     }
 
-    /// An API that the server itself serves is `Local`.
+    /// Builds an APIService's row. The service is shown as `Local` if this server serves the API itself.
     private static func apiService(_ object: Value, _ now: SimulatedInstant) -> [Value] {
         var service = "Local"
         if let name = object["spec"]["service"]["name"].string {

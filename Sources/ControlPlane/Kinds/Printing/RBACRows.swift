@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The `kubectl get` tables for role bindings and certificate requests; roles use the default one.
+/// The `kubectl get` tables for role bindings and certificate requests. Roles use the default table.
 enum RBACRows {
     private static let bindingColumns = "Name, Role, Age, Users*, Groups*, ServiceAccounts*"
 

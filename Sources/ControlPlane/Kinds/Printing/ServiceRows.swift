@@ -54,7 +54,7 @@ enum ServiceRows {
         for subset in object["subsets"].array ?? [] {
             let addresses = (subset["addresses"].array ?? []).compactMap { $0["ip"].string }
             guard let ports = subset["ports"].array, !ports.isEmpty else {
-                // Addresses without a port are those of a headless service.
+                // Addresses without a port belong to a headless Service.
                 count += addresses.count
                 shown += addresses.prefix(max(0, limit - shown.count))
                 continue
@@ -88,7 +88,7 @@ enum ServiceRows {
         ]
     }
 
-    /// The first three items, and how many more there are.
+    /// Lists the first three items, followed by the number of remaining items.
     private static func limited(_ items: [String], unset: String) -> Value {
         if items.isEmpty { return .string(unset) }
         let text = items.prefix(3).joined(separator: ",")

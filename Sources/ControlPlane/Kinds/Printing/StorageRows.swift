@@ -32,7 +32,7 @@ enum StorageRows {
         },
     ]
 
-    /// Upstream marks the attacher's column as a name, too.
+    /// The table for VolumeAttachments. As in upstream, both the Name and the Attacher column have the format `name`.
     private static let attachments: TableDefinition = {
         var table = TableDefinition("Name, Attacher, PV, Node, Attached:boolean, Age") {
             object, now in
@@ -69,7 +69,7 @@ enum StorageRows {
         ]
     }
 
-    /// Capacity and modes are those of the bound volume, so an unbound claim shows none.
+    /// Builds a claim's row. The capacity and access modes come from the bound volume, so an unbound claim has none.
     private static func claim(_ object: Value, _ now: SimulatedInstant) -> [Value] {
         let spec = object["spec"]
         let status = object["status"]

@@ -1,7 +1,7 @@
 package import API
 package import Simulation
 
-/// How objects of one resource become rows.
+/// Defines how a resource's objects are shown as table rows.
 package struct TableDefinition: Sendable {
     /// Builds the cells of one object, one for each column.
     package typealias Cells = @Sendable (_ object: Value, _ now: SimulatedInstant) -> [Value]
@@ -17,7 +17,8 @@ package struct TableDefinition: Sendable {
         self.cells = cells
     }
 
-    /// Columns as `Name, Desired:integer, IP*`: the type follows a colon, a star means wide.
+    /// Parses `columns` in the form `Name, Desired:integer, IP*`. A type follows a colon, and a star marks a column
+    /// that only `-o wide` shows.
     init(_ columns: String, areInOrder: Order? = nil, cells: @escaping Cells) {
         self.columns = columns.split(separator: ",").map { column in
             var text = column.drop { $0 == " " }
@@ -37,13 +38,13 @@ package struct TableDefinition: Sendable {
 /// One column of a table.
 package struct TableColumn: Sendable {
     var name: String
-    /// `string`, `integer`, `boolean` or `date`: how a client may sort it.
+    /// The cell type, which tells a client how to sort the column: `string`, `integer`, `boolean` or `date`.
     package var type: String
     /// The format `name` marks the column that has the object's name.
     var format: String
-    /// 0 is always shown, 1 only by `-o wide`.
+    /// A column with priority 0 is always shown. A column with priority 1 is shown only by `-o wide`.
     var priority: Int
-    /// The table columns of built-in kinds have an empty description.
+    /// The column's description; empty for built-in kinds.
     var description: String
 
     package init(

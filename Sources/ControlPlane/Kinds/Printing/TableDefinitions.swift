@@ -11,7 +11,7 @@ package enum TableDefinitions {
         [Cell.name(object), .string(object["metadata"]["creationTimestamp"].string ?? "<unknown>")]
     }
 
-    /// By resource and group: `deployments.apps`.
+    /// The tables, keyed by resource and group, such as `deployments.apps`.
     private static let known: [String: TableDefinition] = {
         var all: [String: TableDefinition] = [:]
         for family in families { all.merge(family) { first, _ in first } }

@@ -10,7 +10,7 @@ package import Simulation
 package enum TablePrinter {
     /// A `Table` with a row per object.
     ///
-    /// `listMetadata` becomes the table's metadata. For a single object, it has only `resourceVersion`.
+    /// `listMetadata` becomes the table's metadata. For a single object, that metadata has only `resourceVersion`.
     package static func table(
         resource: GroupVersionResource, objects: [Value], listMetadata: Value, options: TableOptions
     ) -> Value {
@@ -19,7 +19,7 @@ package enum TablePrinter {
             definition, objects: objects, listMetadata: listMetadata, options: options)
     }
 
-    /// The same with the columns of `definition`.
+    /// A `Table` with a row per object and the columns of `definition`.
     package static func table(
         _ definition: TableDefinition, objects: [Value], listMetadata: Value, options: TableOptions
     ) -> Value {
@@ -59,7 +59,7 @@ package enum TablePrinter {
 
 /// The options that a client can set when it requests objects as a table.
 package struct TableOptions: Sendable {
-    /// How much of each object its row carries.
+    /// How much of each object is included in the object's row.
     package enum IncludeObject: String, Sendable {
         case none = "None"
         case metadata = "Metadata"
@@ -68,7 +68,7 @@ package struct TableOptions: Sendable {
 
     /// The current time, from which ages are computed.
     package var now: SimulatedInstant
-    /// Leaves the column definitions out, as the later events of a watch do.
+    /// Whether to omit the column definitions. A watch omits them after its first event.
     package var noHeaders: Bool
     package var includeObject: IncludeObject
     /// The version of `meta.k8s.io` to use.

@@ -80,14 +80,14 @@ enum ClaimValidation {
 
     // MARK: - Changes
 
-    /// Validates an update. The volume name can be set once. A bound claim's request may grow, or
-    /// shrink if the expansion has not happened yet.
+    /// Validates an update. The volume name can be set once. A bound claim's storage request may
+    /// grow. The request may shrink again only if the volume has not been expanded yet.
     static func change(_ new: Value, _ old: Value) -> [FieldError] {
         let isBound = old["status"]["phase"].string == "Bound"
         var left = new["spec"] ?? .null
         if (old["spec"]["volumeName"].string ?? "").isEmpty {
             left["volumeName"] = old["spec"]["volumeName"]
-            // A missing class may be set later, to the default class or from the deprecated annotation.
+            // A missing class may be set later, to the default class or to the deprecated annotation's value.
             if old["spec"]["storageClassName"] == nil { left["storageClassName"] = nil }
         }
         if isBound {

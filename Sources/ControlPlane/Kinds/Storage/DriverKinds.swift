@@ -91,7 +91,7 @@ enum DriverKinds {
         }
     }
 
-    /// A CSINode may add or remove drivers, but change only the volume limit of an existing one.
+    /// Validates a CSINode update. Drivers may be added or removed. An existing one may change only its volume limit.
     @Sendable private static func driverChange(_ new: Value, _ old: Value) -> [FieldError] {
         func fixed(_ node: Value) -> [Value] {
             (node["spec"]["drivers"].array ?? []).map { driver in
@@ -151,7 +151,7 @@ enum DriverKinds {
         }
     }
 
-    /// Checks for new VolumeAttachments only; existing ones may violate them.
+    /// Checks that apply only to new VolumeAttachments. Existing ones may violate them.
     @Findings
     private static func newAttachment(_ spec: Field) -> [FieldError] {
         spec["attacher"].mustBeDriverName()

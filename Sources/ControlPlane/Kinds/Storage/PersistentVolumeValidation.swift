@@ -59,8 +59,8 @@ enum PersistentVolumeValidation {
         for name in capacity.keys { capacity.entry(name).mustBePositive() }
     }
 
-    /// The volume sources in upstream's order of validation. If several are set, all but the first
-    /// are forbidden, except a flexVolume.
+    /// The volume sources, in the order in which upstream validates them. If several are set, each
+    /// source after the first is reported as forbidden. A flexVolume is never reported in this way.
     private static let sourceOrder = [
         "hostPath", "gcePersistentDisk", "awsElasticBlockStore", "glusterfs", "flocker", "nfs",
         "rbd", "quobyte", "cephfs", "iscsi", "cinder", "fc", "flexVolume", "azureFile",
@@ -94,7 +94,7 @@ enum PersistentVolumeValidation {
         }
     }
 
-    /// The checks for a source in addition to those that also apply to a pod's volumes.
+    /// The extra checks for a PersistentVolume's source, in addition to the checks shared with pod volumes.
     @Findings
     private static func source(_ source: Field, _ kind: String) -> [FieldError] {
         VolumeSources.problems(source, kind)

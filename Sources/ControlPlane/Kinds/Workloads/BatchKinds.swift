@@ -6,7 +6,7 @@ enum BatchKinds {
         "jobs.batch": JobStrategy(), "cronjobs.batch": cronJob,
     ]
 
-    /// The template of a CronJob gets the defaults of its pods, but not those of a Job.
+    /// A CronJob's template gets the pod defaults, but not the Job defaults.
     private static let cronJob = KindRules(
         initialStatus: [:], generationMembers: ["spec"],
         defaults: { object in

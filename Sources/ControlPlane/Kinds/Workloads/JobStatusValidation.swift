@@ -24,7 +24,7 @@ enum JobStatusValidation {
         if let ready = status["ready"].number, ready > status["active"].number ?? 0 {
             status["ready"].invalid("cannot set more ready pods than active")
         }
-        // An indexed Job may get fewer indexes, and with them fewer successes.
+        // An indexed Job may be scaled down, which can reduce its number of successes.
         for name in isIndexed ? ["failed"] : ["failed", "succeeded"]
         where status[name].number ?? 0 < old[name].int ?? 0 {
             status[name].invalid(

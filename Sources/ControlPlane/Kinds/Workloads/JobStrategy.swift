@@ -44,7 +44,7 @@ struct JobStrategy: Strategy {
         job["spec"]["template"]["metadata"]["labels"]
     }
 
-    /// A job without labels takes those of its pods.
+    /// If a Job has no labels, copies them from its pod template.
     private static func takeLabels(_ job: inout Object) {
         guard let labels = podLabels(.object(job)), labels.object?.isEmpty == false else { return }
         job.edit("metadata") { metadata in
@@ -55,13 +55,13 @@ struct JobStrategy: Strategy {
     }
 
     func prepareForCreate(_ object: inout Value, _ context: StrategyContext) {
-        // If the client set no labels, the Job shares its pods' labels, including the generated ones.
+        // If the client set no labels, the Job gets the same labels as its pods, including the generated labels.
         let isUnlabelled = context.sent["metadata"]["labels"].object?.isEmpty ?? true
         if isUnlabelled, object["metadata"]["labels"] == Self.podLabels(object) {
             object["metadata"]["labels"] = nil
         }
         if object["spec"]["manualSelector"].bool != true { generateSelector(&object) }
-        // Upstream does this after validation, so an invalid name is reported only once.
+        // Upstream copies the labels after validation. Skip an invalid name here, so that it is reported only once.
         let name = object["metadata"]["name"].string ?? ""
         if Names.labelValue(name).isEmpty { object.editObject(Self.takeLabels) }
         object["status"] = [:]
@@ -126,7 +126,7 @@ struct JobStrategy: Strategy {
             }
     }
 
-    /// A Job's immutable fields, each with the Go type that errors print it as, if any.
+    /// A Job's immutable fields. If a field is shown as a Go struct in errors, its entry also names the struct type.
     private static let kept: KeyValuePairs<String, String?> = [
         "selector": nil, "template": "core/v1.PodTemplateSpec", "completionMode": nil,
         "podFailurePolicy": "batch/v1.PodFailurePolicy", "backoffLimitPerIndex": nil,
@@ -171,7 +171,7 @@ struct JobStrategy: Strategy {
         }
     }
 
-    /// A suspended Job that has never started may still change its scheduling directives.
+    /// Whether the Job is suspended and has never started. Such a Job's scheduling directives may still change.
     private func isSuspended(_ old: Value) -> Bool {
         old["spec"]["suspend"].bool == true && old["status"]["startTime"] == nil
     }

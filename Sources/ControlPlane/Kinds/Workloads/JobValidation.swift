@@ -200,7 +200,7 @@ enum JobValidation {
 
     // MARK: - Its name and its selector
 
-    /// The hostnames of an indexed Job's pods are the Job's name plus an index, and must be valid.
+    /// Each pod of an indexed Job has the Job's name plus an index as its hostname. That hostname must be valid.
     static func name(_ job: Field) -> [FieldError] {
         let name = job["metadata"]["name"]
         let spec = job["spec"]
@@ -233,8 +233,8 @@ enum JobValidation {
 
     // MARK: - CronJob
 
-    /// Limits the name's length. A Job's name adds a dash and ten digits, and a pod's name six more
-    /// characters.
+    /// Limits the length of a CronJob's name. A Job's name adds a dash and ten digits to the
+    /// CronJob's name, and a pod's name adds six more characters.
     static func cronJobName(_ name: Field) -> [FieldError] {
         name.text.utf8.count > 52 ? [name.invalid("must be no more than 52 characters")] : []
     }

@@ -115,7 +115,7 @@ enum WorkloadKinds {
         generationMembers: ["spec"],
         stamp: countTemplates,
         defaults: { object in
-            // `managedFields` attributes this annotation to the client; the server increments it.
+            // `managedFields` lists the client as this annotation's manager, although the server increments the value.
             if object["metadata"]["annotations"][templateGeneration] == nil {
                 object.edit("metadata") { Metadata.annotate(templateGeneration, "0", &$0) }
             }
@@ -137,7 +137,7 @@ enum WorkloadKinds {
 
     private static let templateGeneration = "deprecated.daemonset.template.generation"
 
-    /// Updates the annotation that counts the changes of the template.
+    /// Increments the template generation annotation when the template changes.
     @Sendable private static func countTemplates(
         _ object: inout Value, _ old: Value?, _ context: StrategyContext
     ) {
@@ -201,7 +201,7 @@ enum WorkloadKinds {
     private static let claimTemplate = DefaultFields("core/v1.PersistentVolumeClaim")
 }
 
-/// Labels and annotations that strategies set.
+/// Helpers for the labels and annotations that are set by strategies.
 package enum Metadata {
     static let fields = DefaultFields("meta/v1.ObjectMeta")
     /// The metadata fields that clients set, apart from the name.
@@ -219,7 +219,7 @@ package enum Metadata {
         for (key, text) in labels { label(key, text, &metadata) }
     }
 
-    /// Maps are kept in the order of their keys, as Go writes them.
+    /// Sets `key` in a metadata map. The map stays sorted by key, which is the order in which Go writes maps.
     private static func put(
         _ key: String, _ text: String, in map: String, _ metadata: inout Object
     ) {

@@ -14,7 +14,7 @@ enum WorkloadStatusValidation {
             + parts(status, of: "readyReplicas", as: "readyReplicas", "availableReplicas")
     }
 
-    /// ReplicaSets and ReplicationControllers.
+    /// Validates the status of a ReplicaSet or a ReplicationController.
     @Sendable static func replicated(_ new: Value, _ old: Value) -> [FieldError] {
         let status = Field(new)["status"]
         return counts(
@@ -70,7 +70,8 @@ enum WorkloadStatusValidation {
             + (isLess ? [count.invalid("cannot be decremented", showing: shown)] : [])
     }
 
-    /// No count in `names` may exceed `whole`, which errors call `status.replicas` or `shown`.
+    /// Checks that none of the status fields in `names` exceeds the field `whole`. Error messages refer to
+    /// `whole` by the name `shown` or, if `shown` is not set, by its path, such as `status.replicas`.
     private static func parts(
         _ status: Field, of whole: String, as shown: String? = nil, _ names: String...
     ) -> [FieldError] {

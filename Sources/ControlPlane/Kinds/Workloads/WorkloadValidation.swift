@@ -107,7 +107,7 @@ enum WorkloadValidation {
         replicated(spec)
     }
 
-    /// A ReplicationController selects by a plain map.
+    /// The selector of a ReplicationController is a plain map of labels.
     @Findings
     static func controller(_ object: Value) -> [FieldError] {
         let spec = Field(object)["spec"]
@@ -198,8 +198,8 @@ enum WorkloadValidation {
         spec["serviceName"].mayObey(Names.dns1123Label)
     }
 
-    /// The template as the controller completes it: it gives each pod its host name, and for each
-    /// claim template a volume of that name.
+    /// The pod template with the fields that the controller adds: a host name, and one volume for each claim template.
+    /// Each volume has the name of its claim template.
     private static func ofItsPods(_ spec: Field) -> Field {
         var names: [String] = []
         for claim in spec["volumeClaimTemplates"].items {
@@ -277,7 +277,7 @@ extension Field {
         number == 0 || text == "0%" || number == nil && !mustBeNumberOrPercent().isEmpty || !isSet
     }
 
-    /// A number, or a share such as `25%`.
+    /// The value must be a number or a percentage such as `25%`.
     func mustBeNumberOrPercent() -> [FieldError] {
         guard let value, number == nil else { return mustNotBeNegative() }
         let digits = text.dropLast()

@@ -3,8 +3,8 @@ import Encoding
 
 /// A node as the scheduler sees it; its properties are those of `NodeState`.
 ///
-/// A cycle copies hundreds of these for each pod. The state is stored in a one-element array, so a
-/// copy costs one reference until it is changed.
+/// A scheduling cycle copies hundreds of `NodeInfo` values for each pod. The state is stored in a one-element
+/// array, so copying a `NodeInfo` copies only a reference. The state itself is copied on write.
 @dynamicMemberLookup
 package struct NodeInfo: Sendable {
     private var state: [NodeState]
@@ -35,19 +35,19 @@ package struct NodeState: Sendable {
     /// The maximum number of pods on the node.
     package private(set) var podsMax: Int
     package private(set) var requested = Resources()
-    /// The requests with defaults for pods that have none. Used only for scoring.
+    /// The total requests, with defaults substituted for pods that have no requests. Used only for scoring.
     package private(set) var nonZeroRequested = Resources()
     package private(set) var pods: [NamespacedName: PodInfo] = [:]
-    /// The number of `pods`. Reading it from the dictionary would miss the processor's cache for each node.
+    /// The number of `pods`. It is stored separately, because `pods.count` would cause a CPU cache miss for each node.
     private(set) var podCount = 0
     private(set) var groups = PodGroups()
-    /// The pods with pod affinity or anti-affinity: usually few, and checked for every incoming
-    /// pod.
+    /// The pods with pod affinity or anti-affinity. They are usually few, and are checked for every
+    /// incoming pod.
     private(set) var groupsWithAffinity = PodGroups()
     package private(set) var labels: [String: String]
     /// The host ports in use, each with the number of pods that use it.
     package private(set) var usedPorts: [HostPort: Int] = [:]
-    /// Unit: bytes of each image that the node has, by each of its names.
+    /// The size in bytes of each image on the node, keyed by each of the image's names.
     private(set) var imageBytes: NameTable<Int>
 
     fileprivate init(_ node: Node) {

@@ -1,8 +1,8 @@
 import API
 import Client
 
-/// Finds the selectors of a pod's Services and of its owner. The pods that all of them select are
-/// its peers, which the default constraints spread.
+/// Finds the selectors of a pod's Services and of its owner. Pods that match all these selectors are the pod's peers.
+/// The default topology spread constraints spread a pod among its peers.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/helper/spread.go DefaultSelector.
 struct PeerSelectors: Sendable {

@@ -1,12 +1,12 @@
 import API
 
-/// The pods of a node, grouped by the fields that affinity and topology spread use.
+/// The pods on a node, grouped by the fields that matter for pod affinity and topology spread.
 ///
-/// The replicas of a Deployment are one group, so a cycle matches one of them on each node.
+/// The replicas of a Deployment form one group, so a cycle needs to match only one replica per node.
 struct PodGroups: Sendable {
     struct Group: Sendable {
-        /// A pod that is or was in the group. Read only its namespace, its labels, its pod affinity
-        /// and whether it is being deleted.
+        /// A representative pod, which may have left the group since. Use it only for its namespace, its labels, its
+        /// pod affinity and whether it is being deleted.
         let sample: PodInfo
         fileprivate(set) var count: Int
     }

@@ -3,10 +3,10 @@ package import API
 /// All nodes and their pods, including assumed pods, whose binding is not yet confirmed.
 ///
 /// **Invariants**
-/// 1. A pod counts on at most one node.
-/// 2. An assumed pod counts until the API server shows it bound, or `removePod` takes it back.
+/// 1. A pod is counted on at most one node.
+/// 2. A pod stays assumed until the API server shows it as bound or `removePod` removes it.
 package struct SchedulerCache: Sendable {
-    /// In the order in which they joined the cluster.
+    /// The nodes, in the order in which they joined the cluster.
     package private(set) var all: [NodeInfo] = []
     /// Pods whose node is not in the cache yet. They are counted when the node is added.
     private var early: [String: [NamespacedName: PodInfo]] = [:]
@@ -53,18 +53,18 @@ package struct SchedulerCache: Sendable {
         positions = positions.mapValues { $0 > index ? $0 - 1 : $0 }
     }
 
-    /// Nil if the namespace is gone.
+    /// Records a namespace's labels. Pass nil if the namespace was deleted.
     package mutating func setNamespace(_ name: String, labels: [String: String]?) {
         namespaces[name] = labels
     }
 
-    /// Nil if the budget is gone.
+    /// Records a budget. Pass nil if the budget was deleted.
     package mutating func setBudget(_ name: NamespacedName, _ budget: PodDisruptionBudget?) {
         budgets[name] = budget
     }
 
-    /// Nominates the pod to `node`, reserving the room that victims free; nil clears the
-    /// nomination.
+    /// Nominates the pod to `node`. A nomination reserves the resources that are freed by evicting
+    /// the pod's victims. Pass nil to clear the nomination.
     package mutating func nominate(_ pod: Pod, to node: String?) {
         nominated[pod.namespacedName] = node.map { Nomination(pod: PodInfo(pod), node: $0) }
     }
@@ -77,7 +77,7 @@ package struct SchedulerCache: Sendable {
             .sorted { $0.namespacedName < $1.namespacedName }
     }
 
-    /// Counts a pod on the node that it names; also confirms an assumed one.
+    /// Adds a pod to the node named in the pod's spec. If the pod was assumed, its binding is now confirmed.
     package mutating func setPod(_ pod: Pod) {
         let name = pod.namespacedName
         // Most updates change only the status.
@@ -92,7 +92,7 @@ package struct SchedulerCache: Sendable {
         place(PodInfo(pod), on: node)
     }
 
-    /// Counts `pod` on `node` before the binding is written, so that the next pod sees it there.
+    /// Adds `pod` to `node` before the binding is written, so that the next cycle takes the pod into account.
     package mutating func assume(_ pod: PodInfo, on node: String) {
         removePod(pod.pod.namespacedName)
         place(pod, on: node)

@@ -2,22 +2,22 @@ package import API
 
 /// The cluster state for one scheduling cycle. A plugin may modify a copy to try out a change.
 package struct Snapshot: Sendable {
-    /// In the order in which they joined the cluster.
+    /// The nodes, in the order in which they joined the cluster.
     package var nodes: [NodeInfo]
     /// The labels of each namespace, by its name.
     package var namespaces: [String: [String: String]] = [:]
     package var budgets: [PodDisruptionBudget] = []
     /// Nominated pods, which wait for their preemption victims to terminate.
     package var nominated: [Nomination] = []
-    /// False if no pod on a node, and no nominated one, has pod affinity or anti-affinity.
+    /// False if no pod has pod affinity or anti-affinity, counting both the pods on nodes and the nominated pods.
     var mayHaveAffinity = true
 
     package init(nodes: [NodeInfo]) { self.nodes = nodes }
 
-    /// The snapshot with other nominated pods of equal or higher priority added to their nodes; nil
-    /// if there are no such pods.
+    /// Returns a copy in which the other nominated pods are added to their nodes. Only pods with at
+    /// least the priority of `pod` are added. Returns nil if there is no such pod.
     ///
-    /// Without this a pod of low priority would take the room that was made for another.
+    /// This prevents a low-priority pod from taking the resources that preemption freed for another pod.
     func honouringNominations(before pod: PodInfo) -> Snapshot? {
         let others = nominated.filter {
             $0.pod.priority >= pod.priority
@@ -42,7 +42,7 @@ package struct Snapshot: Sendable {
     }
 }
 
-/// A pod and its nominated node, on which preemption is making room for it.
+/// A pod and its nominated node, where preemption is freeing resources for the pod.
 package struct Nomination: Sendable {
     package var pod: PodInfo
     package var node: String

@@ -26,16 +26,16 @@ package struct SchedulerConfiguration: Sendable {
 
         package init(_ text: String) { self.text = text }
 
-        /// For a setting that upstream has and Kubarium lacks.
+        /// Reports a setting that upstream supports but Kubarium does not.
         package init(unsupported what: String) {
             text = "\(what) is not supported by this scheduler"
         }
     }
 
-    /// The configuration without a file.
+    /// The configuration that is used if no file is given.
     package init() {}
 
-    /// The fields of a file in YAML or JSON.
+    /// Parses the text of a YAML or JSON configuration file.
     package static func fields(in text: String) throws(Problem) -> Value {
         let file = try decode(text)
         let election = file["leaderElection"]
@@ -48,7 +48,7 @@ package struct SchedulerConfiguration: Sendable {
         return file
     }
 
-    /// The configuration with the field `profiles` of a file.
+    /// Creates the configuration from a file's `profiles` field.
     package init(profiles field: Value?) throws(Problem) {
         guard let entries = field.array, !entries.isEmpty else { return }
         profiles = []

@@ -1,10 +1,11 @@
 import API
 import Encoding
 
-/// A scheduler name, and the plugins used for pods that set it as their `schedulerName`.
+/// A scheduler name and its plugins. The plugins are used for pods that have this name as their `schedulerName`.
 ///
-/// Every plugin starts enabled. `multiPoint` changes a plugin at all its extension points; `filter`,
-/// `postFilter` and `score` then change it at one. In each, `disabled` applies before `enabled`.
+/// Every plugin starts enabled. `multiPoint` enables or disables a plugin at all its extension points. `filter`,
+/// `postFilter` and `score` then override that for one extension point each. Within each section, `disabled` applies
+/// before `enabled`.
 ///
 /// Differs: a profile cannot reorder plugins. It may configure only `multiPoint`, `filter`,
 /// `postFilter`, `preScore` and `score`, and of all plugin arguments only the scoring strategy
@@ -13,9 +14,9 @@ import Encoding
 package struct SchedulerProfile: Sendable {
     typealias Problem = SchedulerConfiguration.Problem
 
-    /// What pods name in `spec.schedulerName`.
+    /// The name that pods set in `spec.schedulerName` to use this profile.
     package private(set) var name = PodSpec([:]).schedulerName
-    /// The weights that replace the score plugins' own.
+    /// The weights that override the default weights of the score plugins.
     private(set) var weights: [String: Int] = [:]
     private(set) var scoringStrategy = NodeResourcesFit.ScoringStrategy.leastAllocated
     private var enabled = Dictionary(uniqueKeysWithValues: Point.allCases.map { ($0, $0.plugins) })
@@ -64,7 +65,7 @@ package struct SchedulerProfile: Sendable {
     }
 
     private mutating func choosePlugins(_ sets: Value?) throws(Problem) {
-        // `preScore` only prepares for `score`, so it follows that point here.
+        // `preScore` is accepted but ignored: it only prepares for `score`, so the settings of `score` apply to both.
         let known = ["multiPoint", "filter", "postFilter", "preScore", "score"]
         if let other = sets.object?.first(where: { !known.contains($0.name) && $0.value != [:] }) {
             throw Problem(unsupported: "plugins." + other.name)

@@ -1,6 +1,6 @@
 import API
 
-/// Finds devices of a node for all claims of a pod at once.
+/// Allocates a node's devices to all claims of a pod at once.
 ///
 /// ```
 ///   claim  gpus: 2 of class gpu, the same model        node has a (A100)  b (H100)  c (A100)
@@ -23,7 +23,7 @@ struct DeviceAllocator {
     }
     private struct Choice {
         var wish: Wish
-        /// The name that allocation results use for the request.
+        /// The request's name as it appears in allocation results.
         var name: String
         var device: Int
     }

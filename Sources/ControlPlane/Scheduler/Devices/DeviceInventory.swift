@@ -23,12 +23,12 @@ package struct DeviceInventory: Sendable {
         }
     }
 
-    /// In the order of their slices.
+    /// The devices, in the order of their slices.
     package let devices: [Device]
     private let classes: [String: DeviceClass]
     let taken: Set<DeviceID>
 
-    /// `claims` are those of all pods.
+    /// `claims` must include the claims of all pods.
     package init(slices: [ResourceSlice], classes: [DeviceClass], claims: [ResourceClaim]) {
         var newest: [String: Int] = [:]
         for slice in slices {
@@ -63,7 +63,7 @@ package struct DeviceInventory: Sendable {
 
     /// The indexes of the `devices` that match the selectors of a request and of its class.
     ///
-    /// - Parameter node: Nil for the devices of all nodes.
+    /// - Parameter node: The node whose devices are considered; nil for all nodes.
     func choices(_ wish: DeviceRequest.Alternative, on node: Node?) -> [Int] {
         guard let selectors = classes[wish.className]?.selectors else { return [] }
         let programs = (selectors + wish.selectors).map { try? DeviceSelector($0) }
@@ -76,9 +76,9 @@ package struct DeviceInventory: Sendable {
         }
     }
 
-    /// Returns the error of the first selector that fails on a free device. Such an error keeps the pod Pending.
+    /// The first error from evaluating a selector on a free device. Such an error keeps the pod Pending.
     ///
-    /// The search in a pool ends when it has found enough devices, so later devices cause no error.
+    /// The search in a pool stops once enough devices are found, so the pool's remaining devices cause no error.
     func selectorFailure(for request: DeviceRequest, of claim: NamespacedName) -> String? {
         for wish in request.alternatives {
             let owners: [(name: String, selectors: [String])] = [
@@ -109,7 +109,7 @@ package struct DeviceInventory: Sendable {
         return nil
     }
 
-    /// The first field of `request`, or of a device that it selects, that `DeviceAllocator` does not act on.
+    /// The first field in `request`, or in a device that it selects, that `DeviceAllocator` does not support.
     func unsupportedField(for request: DeviceRequest) -> String? {
         func first(of fields: [String], in values: [Value]) -> String? {
             fields.first { field in

@@ -9,7 +9,7 @@ package struct AffinityTerm: Sendable {
     private let namespaces: Set<String>
     private let namespaceSelector: LabelSelector?
 
-    /// `namespace` is that of the pod with the term; it applies if the term names no namespaces.
+    /// `namespace` is the namespace of the pod that has the term. It is used if the term lists no namespaces.
     package init(_ term: PodAffinityTerm, namespace: String) {
         topologyKey = term.topologyKey
         selector = term.labelSelector

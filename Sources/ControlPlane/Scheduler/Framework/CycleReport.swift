@@ -1,13 +1,13 @@
 import API
 import Simulation
 
-/// What one scheduling cycle found for each node, for `why` and `draw`.
+/// The result of one scheduling cycle for each node. The `why` and `draw` commands display it.
 package struct CycleReport: History.Report {
-    /// The most nodes that a report lists besides the chosen one, since a report is kept for every pod.
+    /// The maximum number of nodes in a report, besides the chosen node. Every pod keeps a report, hence the limit.
     private static let limit = 50
 
     private var nodes: [String]
-    /// In the order of `nodes`; nil for a feasible node.
+    /// The rejection of each node, in the order of `nodes`; nil for a feasible node.
     private let rejections: [Rejection?]
     private var decision: SchedulingCycle.Decision
     private let total: Int
@@ -15,9 +15,9 @@ package struct CycleReport: History.Report {
     /// The result of the cycle for one node.
     package enum Outcome: Sendable {
         case rejected(Rejection)
-        /// It passed the filters, and no scores were compared.
+        /// The node passed the filters, but no scores were compared.
         case fits
-        /// `plugins` are those that gave it points.
+        /// The node's total score, and the points from each plugin that contributed to it.
         case scored(Int, plugins: [(name: String, score: Int)])
     }
 
@@ -49,7 +49,7 @@ package struct CycleReport: History.Report {
         if case .node(_, let scores) = decision { scores } else { [] }
     }
 
-    /// Order: as the nodes were examined.
+    /// The outcome for each node, in the order in which the nodes were examined.
     package var outcomes: [(node: String, outcome: Outcome)] {
         zip(nodes, rejections).map { node, rejection in
             if let rejection { return (node, .rejected(rejection)) }

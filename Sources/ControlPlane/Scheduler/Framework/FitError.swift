@@ -1,10 +1,10 @@
-/// Explains why a pod fits on no node: each reason, with the number of nodes that it applies to.
+/// Explains why a pod fits on no node. Lists each reason with the number of nodes that it applies to.
 package struct FitError: Hashable, Sendable, CustomStringConvertible {
     package let nodeCount: Int
     package private(set) var counts: [String: Int] = [:]
     /// The result of the preemption attempt; nil if preemption is in progress.
     package var preemption: String?
-    /// Whether pods that were preempted for this one are still ending.
+    /// Whether the victims of this pod's preemption are still terminating.
     package var isWaitingForVictims = false
     /// Why the pod was rejected before any node was examined.
     private let refusal: String?

@@ -1,16 +1,16 @@
-/// Chooses the nodes that a cycle looks at. In a large cluster it stops when enough are feasible, and
-/// the next cycle goes on from there.
+/// Chooses the nodes that a cycle examines. In a large cluster, the search stops when it has found enough feasible
+/// nodes, and the next cycle continues from that position.
 ///
 /// Upstream: kubernetes pkg/scheduler/schedule_one.go numFeasibleNodesToFind, findNodesThatPassFilters.
 struct NodeSearch: Sendable {
     private var start = 0
 
-    /// How many feasible nodes are enough: all of up to 100 nodes. In larger clusters it is 50%,
-    /// falling to 5%, but at least 100.
+    /// The number of feasible nodes after which the search stops. The number falls from 50% of the nodes to 5% as the
+    /// cluster grows, but is never below 100. A cluster of up to 100 nodes is therefore searched completely.
     static func enough(of count: Int) -> Int { max(100, count * max(5, 50 - count / 125) / 100) }
 
-    /// The positions that were tested, ascending, with their rejections. `named` are the nodes that
-    /// the pod requires by name.
+    /// Tests nodes and returns their positions in ascending order, each with its rejection. If the pod requires
+    /// specific nodes by name, `named` has their positions.
     mutating func run(count: Int, named: [Int], test: (Int) -> Rejection?) -> [(
         index: Int, rejection: Rejection?
     )] {

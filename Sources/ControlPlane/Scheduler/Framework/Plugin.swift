@@ -1,7 +1,7 @@
 /// Decides whether a pod can run on a node.
 package protocol FilterPlugin: Sendable {
     var name: String { get }
-    /// False, upstream's `Skip`, if the plugin would accept every node for this pod.
+    /// False if the plugin would accept every node for this pod. This corresponds to upstream's `Skip`.
     func applies(to pod: PodInfo) -> Bool
     /// Nil if the node is feasible.
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection?
@@ -30,19 +30,19 @@ extension ScorePlugin {
 ///
 /// The returned filter holds the computed state. Upstream keeps it in a `CycleState`.
 package protocol PreFilterPlugin: Sendable {
-    /// Nil, upstream's `Skip`, if the plugin has nothing to check for this pod.
+    /// Returns nil if the plugin has nothing to check for this pod. This corresponds to upstream's `Skip`.
     func preFilter(_ pod: PodInfo, _ cluster: Snapshot) -> (any FilterPlugin)?
 }
 
 /// Examines the whole cluster once per cycle, before the feasible nodes are scored one by one.
 package protocol PreScorePlugin: Sendable {
-    /// Nil if all nodes are the same to this plugin. `nodes` are those that passed the filters.
+    /// Returns nil if the plugin would score all nodes equally. `nodes` are the nodes that passed the filters.
     func preScore(_ pod: PodInfo, _ nodes: [NodeInfo], _ cluster: Snapshot) -> (any ScorePlugin)?
 }
 
 /// Why a plugin refuses a node.
 package struct Rejection: Hashable, Sendable {
-    /// As counted in the pod's condition: `Insufficient cpu`, `node(s) had untolerated taint(s)`.
+    /// The reasons, such as `Insufficient cpu`. The pod's condition shows the number of nodes for each reason.
     package var reasons: [String]
     /// Whether evicting other pods could make room.
     package var isResolvable: Bool

@@ -4,16 +4,16 @@ package import API
 package struct PodClaims: Sendable {
     /// The volumes of the claims that have one.
     package var bound: [PersistentVolume] = []
-    /// The unbound `WaitForFirstConsumer` claims, and whether each can be dynamically provisioned.
+    /// The unbound `WaitForFirstConsumer` claims, each with whether its volume can be dynamically provisioned.
     package var waiting: [(claim: PersistentVolumeClaim, isProvisioned: Bool)] = []
-    /// The volumes available to those claims.
+    /// The volumes that are available to the claims in `waiting`.
     package var free: [PersistentVolume] = []
     /// The names of the claims that only one pod may use.
     var exclusive: [String] = []
 
     package init() {}
 
-    /// The volume for each waiting claim on a node: an existing one, or one to be provisioned there.
+    /// Chooses a volume on `node` for each waiting claim. The volume either exists or will be provisioned there.
     ///
     /// Nil if any claim cannot be satisfied.
     package func choice(on node: Node) -> [Choice]? {

@@ -6,12 +6,12 @@ package struct PodInfo: Sendable {
     let priority: Int
     /// The pod's total requests: `cpu` in thousandths, everything else in units.
     package let requests: Resources
-    /// The requests, with 100m CPU and 200 MB for each container that names none.
+    /// The pod's requests, assuming 100m CPU and 200 MB for each container that requests none.
     ///
     /// Upstream: kubernetes pkg/scheduler/util/pod_resources.go, so that pods without requests
     /// still spread.
     package let nonZeroRequests: Resources
-    /// Its containers' images, each once, with their tags.
+    /// The images of the pod's containers, with tags and without duplicates.
     package let images: [String]
     package let claims: PodClaims
     package let devices: PodDevices
@@ -19,7 +19,7 @@ package struct PodInfo: Sendable {
     /// Nil for a pod without pod affinity or anti-affinity.
     package let affinity: PodAffinityTerms?
     let preferredNodes: [PreferredSchedulingTerm]
-    /// What `PeerSelectors` has found, for the pod that is being scheduled.
+    /// The selectors that `PeerSelectors` found. They are set only for the pod that is being scheduled.
     var peers: [LabelSelector] = []
 
     package init(
@@ -39,7 +39,7 @@ package struct PodInfo: Sendable {
         images = Set(pod.spec.containers.map { Self.withTag($0.image) }).sorted()
     }
 
-    /// This info for a later state of the pod; nil if the precomputed values may have changed.
+    /// A copy for a later state of the pod; nil if the precomputed values may have changed.
     func updated(to new: Pod) -> PodInfo? {
         guard new.spec == pod.spec, new.metadata.value["labels"] == pod.metadata.value["labels"],
             new.metadata.isBeingDeleted == pod.metadata.isBeingDeleted
@@ -51,7 +51,7 @@ package struct PodInfo: Sendable {
         return info
     }
 
-    /// `nginx` means `nginx:latest`.
+    /// Adds the default tag to an image name: `nginx` becomes `nginx:latest`.
     static func withTag(_ image: String) -> String {
         let last = image.utf8.lastIndex(of: UInt8(ascii: "/")) ?? image.startIndex
         let isTagged = image.utf8[last...].contains {

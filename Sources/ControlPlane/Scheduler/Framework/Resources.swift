@@ -2,11 +2,11 @@ package import API
 
 /// Amounts of resources: CPU, memory, and others by name.
 package struct Resources: Hashable, Sendable {
-    /// Unit: thousandths of a CPU.
+    /// CPU in thousandths of a core.
     package var milliCPU = 0
-    /// Unit: bytes.
+    /// Memory in bytes.
     package var memory = 0
-    /// Unit: bytes.
+    /// Ephemeral storage in bytes.
     package var ephemeralStorage = 0
     /// Extended resources (`example.com/gpu`), in units.
     package var others: [String: Int] = [:]

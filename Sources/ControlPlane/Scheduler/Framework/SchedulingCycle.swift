@@ -2,7 +2,7 @@ import API
 
 /// Schedules one pod: filters the nodes, scores them and picks one, or else tries preemption.
 ///
-/// Pure: the same cluster, pod and random draw give the same decision.
+/// The cycle is pure: the same cluster, pod and random draw give the same decision.
 /// Upstream: kubernetes pkg/scheduler/schedule_one.go schedulePod.
 package struct SchedulingCycle: Sendable {
     private let profile: SchedulerProfile
@@ -11,7 +11,7 @@ package struct SchedulingCycle: Sendable {
     private let scorers: [any ScorePlugin]
     private let preScorers: [any PreScorePlugin]
 
-    /// A cycle with those of upstream's plugins that `profile` enables, in upstream's order.
+    /// Creates a cycle with the plugins that `profile` enables, in upstream's order.
     package init(_ profile: SchedulerProfile = SchedulerProfile()) {
         self.profile = profile
         filters = [
@@ -34,7 +34,7 @@ package struct SchedulingCycle: Sendable {
         let node: String
         /// The sum over all plugins.
         let score: Int
-        /// The scores of all nodes by plugin, shared by all of them, and this node's position there.
+        /// The scores of all nodes, by plugin. All nodes share this table, and `position` is this node's index in it.
         fileprivate let table: [(plugin: String, scores: [Int])]
         fileprivate let position: Int
 
@@ -57,8 +57,8 @@ package struct SchedulingCycle: Sendable {
             draw: draw)
     }
 
-    /// Decides from the already filtered `examined` nodes. If all are rejected, they must be all
-    /// nodes of the cluster.
+    /// Decides among the `examined` nodes, which have already been filtered. If all of them were
+    /// rejected, `examined` must contain all nodes of the cluster.
     func decide(
         _ pod: PodInfo, in cluster: Snapshot, examined: [NodeInfo], rejections: [Rejection?],
         draw: (Int) -> Int
@@ -83,8 +83,8 @@ package struct SchedulingCycle: Sendable {
 
     /// The rejection of each node, in node order; nil for feasible nodes.
     ///
-    /// A node must pass both with and without its nominated pods: they may never arrive, and this
-    /// pod's affinity may depend on them.
+    /// A node must pass the filters twice: with the pods that are nominated to it, and without them. The
+    /// second check is needed because this pod's affinity may depend on a nominated pod that is never bound.
     func filter(_ pod: PodInfo, in cluster: Snapshot) -> [Rejection?] {
         cluster.nodes.indices.map(test(for: pod, in: cluster))
     }
@@ -96,7 +96,7 @@ package struct SchedulingCycle: Sendable {
         return { promised?($0) ?? now($0) }
     }
 
-    /// Whether pods on one node can affect whether `pod` fits on another, as with zone affinity.
+    /// Whether the pods on one node can affect whether `pod` fits on a different node, as with zone affinity.
     func dependsOnOtherNodes(_ pod: PodInfo, in cluster: Snapshot) -> Bool {
         let fullest = cluster.honouringNominations(before: pod) ?? cluster
         return preFilters.contains { $0.preFilter(pod, fullest) != nil }

@@ -53,8 +53,8 @@ struct DefaultPreemption: Sendable {
         return best.map(Result.candidate) ?? .hopeless(FitError(refusals).description)
     }
 
-    /// Whether victims are still terminating on the pod's nominated node; if so, no others are
-    /// evicted.
+    /// Whether victims are still terminating on the pod's nominated node. If so, no further pods
+    /// are evicted.
     private func hasVictimsOnTheWay(
         _ pod: PodInfo, in cluster: Snapshot, _ rejections: [Rejection]
     ) -> Bool {
@@ -73,7 +73,7 @@ struct DefaultPreemption: Sendable {
         var rejection: Rejection
     }
 
-    /// The smallest set of least important pods that must be evicted from a node.
+    /// The victims on one node: as few pods as possible, chosen from the least important ones.
     private func victims(
         of pod: PodInfo, at index: Int, in cluster: Snapshot
     ) -> Swift.Result<PreemptionCandidate, Refusal> {
@@ -127,7 +127,7 @@ struct DefaultPreemption: Sendable {
 /// A node and the victims that preemption would evict from it.
 package struct PreemptionCandidate: Sendable {
     package let node: String
-    /// The most important first.
+    /// The victims, with the most important first.
     package var victims: [PodInfo] = []
     /// How many of the evictions violate a PodDisruptionBudget.
     var violations = 0
@@ -141,8 +141,8 @@ package struct PreemptionCandidate: Sendable {
         let own = priorities
         let others = other.priorities
         if own.first != others.first { return (own.first ?? .min) < (others.first ?? .min) }
-        // Priorities may be negative, so offset them from the lowest one. Then more pods always
-        // give a greater sum.
+        // Priorities may be negative, so add an offset that makes the lowest priority nonnegative. More pods then
+        // always give a greater sum.
         let sums = [own, others].map { $0.reduce(0) { $0 + $1 + Int(Int32.max) + 1 } }
         if sums[0] != sums[1] { return sums[0] < sums[1] }
         if victims.count != other.victims.count { return victims.count < other.victims.count }
@@ -172,7 +172,7 @@ extension PodInfo {
 }
 
 extension PodDisruptionBudget {
-    /// Whether the pod counts for this budget, and is not already counted as disrupted.
+    /// Whether this budget selects the pod and does not already count it as disrupted.
     fileprivate func covers(_ pod: Pod) -> Bool {
         metadata.namespace == pod.metadata.namespace && !spec.selector.isEmpty
             && spec.selector.matches(pod.metadata.labels)

@@ -33,7 +33,7 @@ struct DeviceBinder: Sendable {
     let claims: Informer<ResourceClaim>
     let classes: Informer<DeviceClass>
     let slices: Informer<ResourceSlice>
-    /// The claims that this binder wrote, kept until the informer shows them, so that no device is
+    /// The claims that this binder has written. They are kept until the informer shows the writes, so that no device is
     /// allocated twice.
     private let written: Confined<[String: ResourceClaim]>
 
@@ -45,7 +45,7 @@ struct DeviceBinder: Sendable {
         written = Confined(client.simulation, [:])
     }
 
-    /// Calls `changed` whenever a pod may find a device that it did not find before.
+    /// Calls `changed` whenever a device may have become available to a pod.
     func onChange(_ changed: @escaping @Sendable () -> Void) {
         claims.onChange { change in
             let claim = change.object

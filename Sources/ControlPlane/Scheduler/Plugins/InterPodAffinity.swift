@@ -12,7 +12,7 @@ struct InterPodAffinity: PreFilterPlugin, PreScorePlugin {
     func preFilter(_ pod: PodInfo, _ cluster: Snapshot) -> (any FilterPlugin)? {
         guard cluster.mayHaveAffinity || pod.affinity != nil else { return nil }
         var filter = InterPodAffinityFilter()
-        // Iterate by index, so that only the few nodes with such pods are copied.
+        // Iterate by index, so that only the few nodes that have pods with affinity terms are copied.
         for index in cluster.nodes.indices
         where !cluster.nodes[index].groupsWithAffinity.all.isEmpty {
             let node = cluster.nodes[index]
@@ -79,7 +79,7 @@ private struct InterPodAffinityFilter: FilterPlugin {
     /// Domains with pods whose required anti-affinity matches the pod.
     var unwelcome = Set<TopologyPair>()
     var unwelcomeKeys = Set<String>()
-    /// Whether the pod matches its own affinity terms: then the first such pod may go anywhere.
+    /// Whether the pod matches its own affinity terms. If so, it may go anywhere as long as no other pod matches them.
     var isItsOwnNeighbour = false
 
     func filter(_ pod: PodInfo, _ node: NodeInfo) -> Rejection? {
@@ -113,7 +113,7 @@ private struct InterPodAffinityFilter: FilterPlugin {
 private struct InterPodAffinityScore: ScorePlugin {
     let name = "InterPodAffinity"
     let weight = 2
-    /// Shape: by topology key, then by its value.
+    /// The weights, keyed by topology key and then by the key's value.
     private(set) var weights: [String: [String: Int]] = [:]
 
     mutating func add(_ weight: Int, for term: AffinityTerm, of node: NodeInfo) {

@@ -34,8 +34,7 @@ struct NodeAffinityPlugin: FilterPlugin, ScorePlugin {
     }
 }
 
-/// Restricts a pod to the named nodes if all its node affinity terms name nodes, as a DaemonSet's
-/// do.
+/// If each of a pod's node affinity terms selects nodes by name, as in DaemonSet pods, allows only those nodes.
 ///
 /// Upstream: NodeAffinity's `PreFilter`, which comes before all filters.
 struct NamedNodesFilter: FilterPlugin {
@@ -51,7 +50,7 @@ struct NamedNodesFilter: FilterPlugin {
 }
 
 extension PodInfo {
-    /// The only nodes that the pod's affinity allows by name, as a DaemonSet's does; nil if it allows any.
+    /// The nodes that the pod's affinity selects by name, as in DaemonSet pods; nil if it does not restrict the names.
     var namedNodes: Set<String>? {
         guard let terms = pod.spec.affinity?.nodeAffinity?.required?.nodeSelectorTerms else {
             return nil

@@ -1,6 +1,6 @@
 import API
 
-/// Rejects all other nodes if the pod sets `spec.nodeName`.
+/// If the pod sets `spec.nodeName`, rejects every node except the named one.
 struct NodeNameFilter: FilterPlugin {
     let name = "NodeName"
 

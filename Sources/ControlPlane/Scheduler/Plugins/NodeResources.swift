@@ -48,7 +48,7 @@ struct NodeResourcesFit: FilterPlugin, ScorePlugin {
             ? nil : Rejection(reasons, isResolvable: isResolvable, details: details)
     }
 
-    /// The share of CPU and memory that stays free, or that is taken, averaged.
+    /// Averages the free percentages of CPU and memory. With `MostAllocated`, averages the used percentages instead.
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int {
         let taken = node.nonZeroRequested + pod.nonZeroRequests
         let cpu = share(taken.milliCPU, node.allocatable.milliCPU)
@@ -56,7 +56,7 @@ struct NodeResourcesFit: FilterPlugin, ScorePlugin {
         return (cpu + memory) / 2
     }
 
-    /// In percent.
+    /// The percentage of a resource that is free or, with `MostAllocated`, in use.
     private func share(_ taken: Int, _ has: Int) -> Int {
         guard has > 0 else { return 0 }
         let used = min(taken, has)
@@ -93,7 +93,8 @@ struct ImageLocality: ScorePlugin {
 
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int {
         let bytes = pod.images.reduce(0) { $0 + (node.imageBytes[$1] ?? 0) }
-        // The node's copies of the pod's images score 0 up to 23 MB in total, and 100 from 1 GB per container.
+        // The score depends on the total size of the pod's images that the node already has. It is 0 up to 23 MB, and
+        // reaches 100 at 1 GB per container.
         let least = 23 << 20
         let most = (1000 << 20) * max(1, pod.images.count)
         return 100 * (min(max(bytes, least), most) - least) / (most - least)

@@ -39,8 +39,8 @@ struct PodTopologySpread: PreFilterPlugin, PreScorePlugin {
             })
     }
 
-    /// The score for the default constraints. A node need not have both labels; nodes without a
-    /// zone count as one more zone.
+    /// The score for the default constraints. A node need not have both the hostname and the zone
+    /// label. Nodes without a zone form one additional zone.
     private func defaultScore(_ pod: PodInfo, _ nodes: [NodeInfo], _ cluster: Snapshot)
         -> any ScorePlugin
     {
@@ -63,9 +63,9 @@ struct PodTopologySpread: PreFilterPlugin, PreScorePlugin {
 private struct Spread: Sendable {
     let key: String
     let maxSkew: Int
-    /// Whether the pod itself is one of those that are counted.
+    /// Whether the constraint's selector matches the incoming pod itself.
     let countsItself: Bool
-    /// Only eligible domains are counted.
+    /// The number of matching pods in each eligible domain.
     private(set) var counts: [String: Int] = [:]
     private let minDomains: Int
 
@@ -76,7 +76,7 @@ private struct Spread: Sendable {
         countsItself = constraint.labelSelector?.matches(pod.labels) ?? false
     }
 
-    /// A default constraint.
+    /// Creates a default constraint, which spreads the pod among its peers.
     init(peersOf pod: PodInfo, by key: String, maxSkew: Int, on nodes: [NodeInfo]) {
         self.key = key
         self.maxSkew = maxSkew
@@ -107,7 +107,7 @@ private struct Spread: Sendable {
         }
     }
 
-    /// Whether a node is counted, given that the pod may be unable to use it for other reasons.
+    /// Whether the constraint includes this node, according to `nodeAffinityPolicy` and `nodeTaintsPolicy`.
     private static func isEligible(
         _ node: NodeInfo, for pod: PodInfo, _ constraint: TopologySpreadConstraint
     ) -> Bool {
@@ -128,7 +128,7 @@ private struct Spread: Sendable {
         }
     }
 
-    /// The global minimum that skew is measured from; 0 with fewer domains than `minDomains`.
+    /// The global minimum that skew is measured from; 0 if there are fewer domains than `minDomains`.
     var minimum: Int { counts.count < minDomains ? 0 : counts.values.min() ?? 0 }
 }
 
@@ -165,7 +165,7 @@ private struct PodTopologySpreadScore: ScorePlugin {
     let spreads: [(Spread, weight: Double)]
     var needsAllKeys = true
 
-    /// With many domains each has few pods, so a difference of one weighs more.
+    /// The weight for `count` domains. With more domains, each has fewer pods, so a difference of one pod weighs more.
     static func weight(ofPlaces count: Int) -> Double { log(Double(count + 2)) }
 
     /// How crowded the node's domains are; -1 for a node that lacks a topology key.

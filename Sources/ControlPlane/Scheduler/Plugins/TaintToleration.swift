@@ -29,7 +29,7 @@ struct TaintToleration: FilterPlugin, ScorePlugin {
         }
     }
 
-    /// The node with the fewest gets 100.
+    /// The node with the fewest untolerated taints gets 100.
     func normalize(_ scores: [Int]) -> [Int] {
         guard let most = scores.max(), most > 0 else { return scores.map { _ in 100 } }
         return scores.map { 100 - 100 * $0 / most }

@@ -1,6 +1,6 @@
 import API
 
-/// Rejects all nodes while another pod uses one of the pod's `ReadWriteOncePod` claims.
+/// Rejects all nodes if one of the pod's `ReadWriteOncePod` claims is in use by another pod.
 ///
 /// Upstream: kubernetes pkg/scheduler/framework/plugins/volumerestrictions.
 struct VolumeRestrictions: PreFilterPlugin, FilterPlugin {

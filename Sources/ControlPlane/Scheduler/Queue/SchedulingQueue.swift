@@ -33,17 +33,17 @@ package struct SchedulingQueue: Sendable {
         }
     }
     private var active: [NamespacedName: Waiting] = [:]
-    /// The active pods, the next one last; names that have left `active` meanwhile are skipped.
+    /// The active pods, sorted so that the next pod to schedule is last. Names no longer in `active` are skipped.
     private var order: [QueuePosition] = []
     private var backoff: [NamespacedName: Waiting] = [:]
     private var unschedulable: [NamespacedName: Waiting] = [:]
-    /// The unschedulable pods that binding another pod may make schedulable. Names that have left
+    /// The unschedulable pods that may become schedulable when another pod is bound. Names that have left
     /// `unschedulable` are skipped.
     private var dependingOnOtherPods: Set<NamespacedName> = []
-    /// When the pods of `backoff` and `unschedulable` are due, the earliest first. An entry is
-    /// skipped if its pod has left these queues or is now due at another time.
+    /// The due times of the pods in `backoff` and `unschedulable`, earliest first. An entry is skipped if its pod has
+    /// left these queues or is now due at another time.
     private var timers: ArraySlice<(due: SimulatedInstant, name: NamespacedName)> = []
-    /// The pods that are in a scheduling cycle now, each with its queue entry from when it was popped.
+    /// The pods that are in a scheduling cycle now, each with the queue entry that it had when it was popped.
     private var inFlight: [NamespacedName: Waiting] = [:]
     /// Set if the cluster changed during a cycle. The cycle's pod then goes directly to back-off.
     private var changedInFlight = false
@@ -68,13 +68,13 @@ package struct SchedulingQueue: Sendable {
         return positions.sorted { $1.isAfter($0) }.map(\.name)
     }
 
-    /// The pods that have been popped and are not done, in the order of their names.
+    /// The names of the pods that have been popped but are not done yet, sorted.
     var namesInFlight: [NamespacedName] { inFlight.keys.sorted() }
 
     /// Adds a new pod, or updates a waiting one.
     ///
-    /// An unschedulable pod whose spec changed is tried again after its back-off. A change of its
-    /// status, which the scheduler itself writes, causes no retry.
+    /// An unschedulable pod whose spec changed is tried again after its back-off. A status change
+    /// causes no retry, because the scheduler itself writes the status.
     package mutating func add(_ pod: Pod, at now: SimulatedInstant) {
         let name = pod.namespacedName
         if inFlight[name] != nil { return }
@@ -121,8 +121,8 @@ package struct SchedulingQueue: Sendable {
     /// Records that the popped pod has been scheduled.
     package mutating func done(_ name: NamespacedName) { inFlight[name] = nil }
 
-    /// Requeues the popped pod as unschedulable. With `retries`, the attempt failed with an error,
-    /// and the pod is always retried after its back-off, behind the pods that are waiting now.
+    /// Requeues the popped pod as unschedulable. If the attempt failed with an error, set `retries`: the pod is then
+    /// always retried after its back-off, and is queued behind the pods that are waiting now.
     package mutating func putBack(
         _ name: NamespacedName, at now: SimulatedInstant, retries: Bool
     ) {
@@ -193,7 +193,7 @@ package struct SchedulingQueue: Sendable {
         order.insert(new, at: order.partitioningIndex { !$0.isAfter(new) })
     }
 
-    /// Activates the pods that are due; it does not look at the others.
+    /// Activates the pods that are due, without examining any other pod.
     private mutating func flush(at now: SimulatedInstant) {
         while let (time, name) = timers.first {
             let isCurrent = due(name) == time
@@ -208,7 +208,7 @@ package struct SchedulingQueue: Sendable {
         }
     }
 
-    /// 1 s after the first attempt, doubling up to 10 s.
+    /// When the pod's back-off ends. The back-off is 1 s after the first attempt, and doubles each time up to 10 s.
     private func backoffEnd(_ waiting: Waiting) -> SimulatedInstant {
         let doublings = min(max(waiting.attempts - 1, 0), 10)
         let pause = min(Defaults.backoffFirst * (1 << doublings), Defaults.backoffLimit)

@@ -2,7 +2,7 @@ import Encoding
 
 /// Floating-point numbers as Go prints them.
 package enum GoNumber {
-    /// As `encoding/json` writes a float64: plain digits from 1e-6 up to 1e21, else an exponent.
+    /// Formats a float64 as `encoding/json` does: plain digits from 1e-6 up to 1e21, otherwise with an exponent.
     package static func json(_ number: Double) -> String {
         let magnitude = abs(number)
         let isPlain = magnitude == 0 || (magnitude >= 1e-6 && magnitude < 1e21)
@@ -14,7 +14,7 @@ package enum GoNumber {
         Int64(json(number)).map(Value.int) ?? .double(number)
     }
 
-    /// Like `%.1f`, with `digits` decimal places. Numbers from 1e15 on use the general format.
+    /// Like `%.1f`, with `digits` decimal places. Numbers of 1e15 or more use the general format.
     package static func fixed(_ number: Double, digits: Int) -> String {
         guard number.isFinite, number.magnitude < 1e15 else { return GoText.plain(.double(number)) }
         var scale: Int128 = 1
@@ -32,14 +32,14 @@ package enum GoNumber {
         return isPlain ? plain(number) : scientific(number, exponentDigitsMin: 2)
     }
 
-    /// As Go's `%v` and `%g`: with an exponent from a million on.
+    /// Formats a number like Go's `%v` and `%g`, which use an exponent for a million or more.
     package static func general(_ number: Double) -> String {
         guard number.isFinite else { return number.isNaN ? "NaN" : number < 0 ? "-Inf" : "+Inf" }
         return (-4..<6).contains(parts(number).exponent)
             ? plain(number) : scientific(number, exponentDigitsMin: 2)
     }
 
-    /// The sign, the significant digits and the decimal exponent of the first of them.
+    /// Splits a number into its sign, its significant digits, and the decimal exponent of the first digit.
     private static func parts(_ number: Double) -> (sign: String, digits: String, exponent: Int) {
         let sign = number.sign == .minus ? "-" : ""
         let text = abs(number).description

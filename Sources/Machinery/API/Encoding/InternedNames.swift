@@ -2,8 +2,8 @@ import Encoding
 
 /// One shared string for each long field name of the API.
 ///
-/// Swift keeps strings of up to 15 bytes inline, longer ones on the heap. Without this table each
-/// of a thousand pods would own its copy of `terminationMessagePath`.
+/// Swift keeps strings of up to 15 bytes inline, longer ones on the heap. Without this table, each of a thousand pods
+/// would have its own copy of `terminationMessagePath`.
 enum InternedNames {
     private struct Table: Sendable {
         var slots: [String?]
@@ -28,7 +28,7 @@ enum InternedNames {
         return Int((hash ^ hash >> 15) & 4095)
     }
 
-    /// The string with these bytes, shared if it names a field of the API.
+    /// Returns the string with these bytes. If the string is an API field name, returns the shared copy.
     static func name(_ bytes: UnsafeBufferPointer<UInt8>) -> String {
         if bytes.count > 15, bytes.count <= 64 {
             var slot = hash(bytes)

@@ -1,8 +1,8 @@
 import Encoding
 
-/// A JSON syntax error, with the message of Go's decoder that learners see on real clusters.
+/// A JSON syntax error. The message is copied from Go's decoder, so it matches what learners see on real clusters.
 package struct JSONError: Error, Hashable, CustomStringConvertible {
-    /// `invalid character 'x' looking for beginning of value`, without a prefix.
+    /// The message without a prefix, such as `invalid character 'x' looking for beginning of value`.
     package var message: String
     /// How many bytes were read before the offending one.
     package var offset: Int

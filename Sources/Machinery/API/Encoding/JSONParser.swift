@@ -1,6 +1,6 @@
 import Encoding
 
-/// Reads JSON bytes into a value tree, with the tolerance and the error texts of Go's decoder.
+/// Reads JSON bytes into a value tree. Accepts the same input as Go's decoder, and reports the same errors.
 ///
 /// Members keep their order. If a name appears twice, the later member wins and the name is
 /// reported for strict decoding. Invalid UTF-8 and lone surrogates become U+FFFD.
@@ -11,14 +11,14 @@ package struct JSONParser {
     /// A parsed value and its duplicate fields, which strict decoding reports.
     package struct Document {
         package var value: Value
-        /// Paths of members that were given twice, in the order of the text: `metadata.name`.
+        /// The paths of the members that appear twice, such as `metadata.name`, in the order of the text.
         package var duplicateFields: [String]
     }
 
     private let bytes: UnsafeBufferPointer<UInt8>
     private var position = 0
     private var depth = 0
-    /// Paths relative to the current value. Each enclosing value prepends its own step.
+    /// The paths of duplicate members, relative to the current value. Each enclosing value prepends its own step.
     private var duplicates: [String] = []
 
     /// Parses one value; anything but white space after it is an error.
@@ -40,7 +40,7 @@ package struct JSONParser {
         }
     }
 
-    /// Parses the value at the front of `bytes` and says where it ends: for streams of values.
+    /// Parses the first value in `bytes`, and also returns its end offset. Use it to read a stream of values.
     package static func prefix(of bytes: [UInt8]) throws(JSONError) -> (value: Value, end: Int) {
         try bytes.withUnsafeBufferPointer { buffer throws(JSONError) in
             var parser = JSONParser(bytes: buffer)

@@ -2,8 +2,8 @@ import Encoding
 
 /// Writes value trees as Go's encoder does.
 ///
-/// `compact` is what the API server stores and streams, `pretty` what it sends to curl (two
-/// spaces) and what `kubectl -o json` prints (four spaces, names sorted). Neither ends in a newline.
+/// The API server stores and streams the `compact` form. The `pretty` form is for curl (two spaces) and for
+/// `kubectl -o json` (four spaces, names sorted). Neither form ends in a newline.
 package struct JSONWriter: ~Copyable {
     private var output: OutputBytes
     private let indent: Int
@@ -18,14 +18,14 @@ package struct JSONWriter: ~Copyable {
         output = OutputBytes(capacity: 4096)
     }
 
-    /// One line without spaces. `escapesHTML` writes `<`, `>` and `&` as `\u003c` and so on.
+    /// Writes one line without spaces. `escapesHTML` writes `<`, `>` and `&` as `\u003c` and so on.
     package static func compact(
         _ value: Value, sortedKeys: Bool = false, escapesHTML: Bool = true
     ) -> [UInt8] {
         pretty(value, indent: 0, sortedKeys: sortedKeys, escapesHTML: escapesHTML)
     }
 
-    /// `compact` and a newline, without the copy that appending one would make.
+    /// Like `compact`, but adds a newline. Appending the newline afterwards would copy the bytes.
     package static func line(_ value: Value) -> [UInt8] {
         var writer = JSONWriter(indent: 0, sortsKeys: false, escapesHTML: true)
         writer.write(value, depth: 0)
@@ -33,7 +33,7 @@ package struct JSONWriter: ~Copyable {
         return writer.output.bytes
     }
 
-    /// One member or item a line; empty objects and lists are `{}` and `[]`.
+    /// Writes each member or item on its own line. Empty objects and lists are written as `{}` and `[]`.
     package static func pretty(
         _ value: Value, indent: Int = 2, sortedKeys: Bool = false, escapesHTML: Bool = true
     ) -> [UInt8] {
@@ -60,7 +60,7 @@ package struct JSONWriter: ~Copyable {
         case .string(let text): write(text)
         case .array(let items): items.withUnsafeBufferPointer { write($0, depth: depth) }
         case .object(let object):
-            // A buffer pointer avoids retaining each member; a long list has millions.
+            // A buffer pointer avoids retaining each member. A long list has millions of members.
             (sortsKeys ? object.sorted : object).members.withUnsafeBufferPointer { members in
                 if let earlier = written[members] { return output.appendAgain(earlier) }
                 let start = output.count
@@ -71,7 +71,7 @@ package struct JSONWriter: ~Copyable {
     }
 
     private mutating func write(_ items: UnsafeBufferPointer<Value>, depth: Int) {
-        // Text cannot be reused if it is indented, or comes from a temporary sorted copy.
+        // Earlier output can be reused only if it is not indented and does not come from a temporary sorted copy.
         if items.count >= WrittenObjects.itemsMin, indent == 0, !sortsKeys { written.start() }
         output.append(UInt8(ascii: "["))
         let start = output.count
@@ -122,7 +122,7 @@ package struct JSONWriter: ~Copyable {
 
     /// Whether the first `count` bytes of `word` are ASCII that never needs an escape.
     ///
-    /// It tests all bytes at once: subtracting from a smaller byte sets that byte's highest bit.
+    /// All bytes are tested at once: subtracting a larger value from a byte sets that byte's highest bit.
     private static func isPlain(_ word: UInt64, count: Int) -> Bool {
         let ones: UInt64 = 0x0101_0101_0101_0101
         func equal(_ word: UInt64, _ scalar: Unicode.Scalar) -> UInt64 {

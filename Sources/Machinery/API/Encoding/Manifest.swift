@@ -16,7 +16,7 @@ package enum Manifest {
     /// One object and where its text begins.
     package struct Document {
         package var value: Value
-        /// Counted from 1, in the whole text.
+        /// The line number within the whole text, starting at 1.
         package var line: Int
     }
 
@@ -47,7 +47,7 @@ package enum Manifest {
         return utf16 ?? TextFile.lossyText(bytes)
     }
 
-    /// The objects of a manifest with their lines; throws at the first that cannot be read.
+    /// Returns the objects of a manifest with their line numbers. Throws at the first invalid document.
     package static func located(_ text: String) throws(Failure) -> [Document] {
         let (documents, failure) = partial(text)
         if let failure { throw failure }
@@ -105,7 +105,7 @@ package enum Manifest {
         try readYAML(section, from: start, into: &documents)
     }
 
-    /// Reads one section. The parser counts its lines from 1.
+    /// Reads one section. The parser numbers the lines of each section starting at 1.
     private static func readYAML(
         _ section: [UInt8], from line: Int, into documents: inout [Document]
     ) throws(Failure) {

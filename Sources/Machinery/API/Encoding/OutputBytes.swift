@@ -1,6 +1,6 @@
 /// An output buffer that avoids `Array`'s checks on every write.
 ///
-/// A pod is four thousand bytes in four hundred pieces, and a list has thousands of pods.
+/// A pod takes four hundred writes for four thousand bytes, and a list has thousands of pods.
 struct OutputBytes: ~Copyable {
     private var start: UnsafeMutablePointer<UInt8>
     private var capacity: Int
@@ -13,7 +13,7 @@ struct OutputBytes: ~Copyable {
 
     deinit { start.deallocate() }
 
-    /// What was written, as a copy.
+    /// A copy of the bytes written so far.
     var bytes: [UInt8] { Array(UnsafeBufferPointer(start: start, count: count)) }
 
     mutating func append(_ byte: UInt8) {

@@ -2,7 +2,7 @@ extension Value {
     /// An upper bound on this value's size in protobuf, or in JSON without escapes.
     package func byteBound() -> Int { bound }
 
-    /// Inlined, so that a walk retains only lists and objects. Every write walks its whole object.
+    /// Inlined, so that a traversal retains only lists and objects. Every write traverses the whole object.
     @inline(__always) private var bound: Int {
         switch self {
         case .null, .bool, .int, .double: 20

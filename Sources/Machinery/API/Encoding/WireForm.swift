@@ -26,12 +26,12 @@ extension WatchEvent {
 }
 
 extension WatchEvent {
-    /// The event as a watch of this content type writes it: a line of JSON, or a frame of protobuf.
+    /// The event as a watch with this content type sends it: a JSON line or a protobuf frame.
     package func frame(contentType: String?) -> [UInt8] {
         contentType?.hasPrefix(MediaType.protobuf) == true ? protobufFrame : jsonLine
     }
 
-    /// Four bytes of length, then `WatchEvent{type=1, object=2}` with the object in its envelope.
+    /// The event as a frame: a four-byte length, then `WatchEvent{type=1, object=2}` with the object in its envelope.
     ///
     /// Upstream: kubernetes apimachinery/pkg/util/framer lengthDelimitedFrameWriter.
     private var protobufFrame: [UInt8] {

@@ -1,4 +1,4 @@
-/// Remembers where in its output `JSONWriter` has written objects, by their addresses.
+/// Remembers, by memory address, where `JSONWriter` has written each object in its output.
 ///
 /// The items of a long list share most of their parts in memory (`Value.sharing`), and the text of
 /// such a part can be copied. An address selects one slot, and a later object evicts an earlier one.
@@ -11,12 +11,12 @@ struct WrittenObjects {
 
     private var slots: [(address: UInt, text: Range<Int>)] = []
 
-    /// Until this is called, nothing is remembered.
+    /// Enables the table. Before this call, no object is remembered.
     mutating func start() {
         if slots.isEmpty { slots = Array(repeating: (0, 0..<0), count: Self.slotCount) }
     }
 
-    /// The offsets of the text of the object with these members.
+    /// The output range that holds the text of the object with these members.
     subscript(members: UnsafeBufferPointer<Object.Member>) -> Range<Int>? {
         get {
             guard let (address, slot) = place(of: members) else { return nil }

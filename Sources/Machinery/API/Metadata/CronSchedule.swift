@@ -3,7 +3,7 @@ package import Simulation
 
 /// A recurring schedule in cron's five fields: `*/15 8-18 * * mon-fri`.
 ///
-/// Upstream: github.com/robfig/cron/v3 parser.go, spec.go, whose texts upstream shows to the user.
+/// Upstream: github.com/robfig/cron/v3 parser.go, spec.go. Kubernetes shows that library's messages to the user.
 package struct CronSchedule: Sendable, Hashable {
     package struct Failure: Error, Hashable { package let text: String }
 
@@ -14,7 +14,7 @@ package struct CronSchedule: Sendable, Hashable {
         var isStar = false
     }
     private let minutes, hours, days, months, weekdays: Field
-    /// `@every 90s`: measured from the previous run, not by the time of day.
+    /// The interval of a schedule such as `@every 90s`. It is measured from the previous run.
     private let interval: Duration?
 
     private typealias Bound = (min: Int, max: Int, names: [String])
@@ -136,7 +136,7 @@ package struct CronSchedule: Sendable, Hashable {
 
     // MARK: - Asking
 
-    /// How far ahead the search goes: `0 0 30 2 *` is never due.
+    /// How many days ahead the search looks. It needs a limit because `0 0 30 2 *` is never due.
     private static let daysMax = 5 * 366
 
     /// The first scheduled time after `instant`, in the local time of `zone`; nil if never.
@@ -151,7 +151,7 @@ package struct CronSchedule: Sendable, Hashable {
             guard interval == nil, let change = zone.change(after: lastChange, through: due) else {
                 return due
             }
-            // The UTC offset changes first, so search again from there with the new offset.
+            // The UTC offset changes before the next match, so search again from that change with the new offset.
             start = change.advanced(by: .seconds(-1))
             lastChange = change
             offset = zone.offset(at: change)
@@ -159,7 +159,7 @@ package struct CronSchedule: Sendable, Hashable {
         return nil
     }
 
-    /// The first time after `instant` that it is due, on a clock in UTC; nil if never.
+    /// The first scheduled time after `instant`, in UTC; nil if there is none.
     package func next(after instant: SimulatedInstant) -> SimulatedInstant? {
         if let interval {
             let second = instant.secondsSinceEpoch
@@ -186,7 +186,7 @@ package struct CronSchedule: Sendable, Hashable {
         return nil
     }
 
-    /// Whether the day matches: both day fields if one is `*`, and otherwise either field.
+    /// Whether the day matches. If one day field is `*`, both fields must match; otherwise either is enough.
     private func isDue(on day: CivilTime) -> Bool {
         guard months.values.contains(day.month) else { return false }
         let isDay = days.values.contains(day.day)

@@ -1,10 +1,10 @@
 import Encoding
 
-/// Where in an object something is wrong: `spec.containers[0].env[1].name`.
+/// The path of an invalid field in an object, such as `spec.containers[0].env[1].name`.
 package struct FieldPath: Hashable, Sendable, CustomStringConvertible,
     ExpressibleByStringLiteral
 {
-    /// Stored as steps, because validation builds a path for every field but prints very few.
+    /// A path is stored as steps, because validation builds a path for every field but prints very few of them.
     private enum Step: Sendable {
         case empty
         indirect case root(String)
@@ -44,7 +44,7 @@ package struct FieldPath: Hashable, Sendable, CustomStringConvertible,
     /// A member of the object at this path.
     package func child(_ name: String) -> FieldPath { FieldPath(steps: .child(last, name)) }
 
-    /// The same as `child`; cheaper, unless further paths are derived from the result.
+    /// Like `child`, but cheaper as long as no further paths are derived from the result.
     package func leaf(_ name: String) -> FieldPath { FieldPath(steps: last, member: name) }
 
     /// An item of the list at this path.
@@ -93,7 +93,7 @@ package struct FieldError: Hashable, Sendable, CustomStringConvertible {
 
     package var kind: Kind
     package var path: FieldPath
-    /// The value at fault; nil if the message does not show it.
+    /// The invalid value; nil if the message does not show the value.
     package var value: Value?
     package var detail: String
 
@@ -146,7 +146,7 @@ extension FieldError {
     package static func notFound(_ path: FieldPath, _ value: Value) -> FieldError {
         FieldError(.notFound, path, value: value)
     }
-    /// `supported` in the order in which the message shows them.
+    /// The error for an unsupported value. The message lists `supported` in the given order.
     package static func notSupported(
         _ path: FieldPath, _ value: Value, supported: [String]
     ) -> FieldError {
@@ -168,16 +168,16 @@ extension FieldError {
     }
 }
 
-/// All that is wrong with an object: validation reports everything at once.
+/// All validation errors of an object. Validation does not stop at the first error.
 package typealias FieldErrorList = [FieldError]
 
 extension [FieldError] {
-    /// Nearly all lists of errors are empty, and `Array`'s own operator allocates even then.
+    /// Skips empty lists. Nearly all error lists are empty, and `Array`'s operator allocates even for those.
     package static func += (errors: inout [FieldError], more: [FieldError]) {
         if !more.isEmpty { errors.append(contentsOf: more) }
     }
 
-    /// Like `+=`, avoids allocating for empty lists.
+    /// Concatenates two lists. Like `+=`, this operator does not allocate for empty lists.
     package static func + (errors: [FieldError], more: [FieldError]) -> [FieldError] {
         var errors = errors
         errors += more

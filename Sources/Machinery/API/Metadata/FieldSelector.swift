@@ -12,7 +12,7 @@ package struct FieldSelector: Hashable, Sendable, CustomStringConvertible {
 
     package init(_ requirements: [Requirement] = []) { self.requirements = requirements }
 
-    /// Objects whose `field` is `value`.
+    /// Creates a selector for the objects whose `field` equals `value`.
     package init(_ field: String, equals value: String) {
         requirements = [Requirement(field: field, isEqual: true, value: value)]
     }
@@ -33,7 +33,7 @@ package struct FieldSelector: Hashable, Sendable, CustomStringConvertible {
 
     package var isEmpty: Bool { requirements.isEmpty }
 
-    /// `field` gives the text of a field of the object; nil counts as empty.
+    /// Whether an object matches. `field` returns the text of the object's named field; nil is treated as empty.
     package func matches(_ field: (String) -> String?) -> Bool {
         requirements.allSatisfy { ((field($0.field) ?? "") == $0.value) == $0.isEqual }
     }

@@ -2,7 +2,7 @@ import Encoding
 
 /// Value trees as Go's `fmt` and `json` write them.
 extension GoText {
-    /// `%v` of a decoded JSON value: `map[a:1 b:[x y]]`.
+    /// Formats a decoded JSON value as Go's `%v` does, such as `map[a:1 b:[x y]]`.
     package static func plain(_ value: Value) -> String {
         switch value {
         case .null: "<nil>"

@@ -21,7 +21,7 @@ package struct GroupVersion: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// As written in `apiVersion`.
+    /// The group and version as they are written in `apiVersion`.
     package var description: String { group.isEmpty ? version : "\(group)/\(version)" }
 }
 
@@ -73,7 +73,7 @@ package struct GroupVersionResource: Hashable, Sendable, CustomStringConvertible
     package func hash(into hasher: inout Hasher) { hasher.combine(resource) }
 }
 
-/// A resource whatever its version, as RBAC rules and error texts name it: `deployments.apps`.
+/// A resource without its version, as RBAC rules and error messages name it: `deployments.apps`.
 package struct GroupResource: Hashable, Sendable, CustomStringConvertible {
     package var group: String
     package var resource: String
@@ -86,7 +86,7 @@ package struct GroupResource: Hashable, Sendable, CustomStringConvertible {
     package var description: String { group.isEmpty ? resource : "\(resource).\(group)" }
 }
 
-/// An object's name within its resource; the namespace is empty for cluster-scoped ones.
+/// An object's namespace and name. The namespace is empty for cluster-scoped objects.
 package struct NamespacedName: Hashable, Sendable, Comparable, CustomStringConvertible {
     package var namespace: String
     package var name: String

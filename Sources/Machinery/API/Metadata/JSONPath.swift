@@ -40,7 +40,7 @@ package struct JSONPath: Sendable {
         nodes = try parser.parse()
     }
 
-    /// A single path, with braces and leading dot optional, as `--sort-by` and `wait` take it.
+    /// Parses a single path, as `--sort-by` and `wait` accept it: the braces and the leading dot are optional.
     ///
     /// Upstream: kubernetes cli-runtime/pkg/genericclioptions RelaxedJSONPathExpression.
     package init(relaxed path: String) throws(JSONPathError) {
@@ -62,7 +62,7 @@ package struct JSONPath: Sendable {
                 + " '{name1.name2}' or '{.name1.name2}'")
     }
 
-    /// The text that the template makes of `value`.
+    /// Renders the template for `value`.
     package func render(_ value: Value, allowsMissingKeys: Bool = true) throws(JSONPathError)
         -> String
     {
@@ -73,7 +73,7 @@ package struct JSONPath: Sendable {
         return text
     }
 
-    /// What each action (and each text) of the template gives, in order.
+    /// Returns the results of each action and each literal text of the template, in order.
     package func find(
         in value: Value, allowsMissingKeys: Bool = true
     ) throws(JSONPathError) -> [[Value]] {
@@ -81,7 +81,7 @@ package struct JSONPath: Sendable {
         return try evaluator.run(nodes, on: value)
     }
 
-    /// How a value is printed: objects and lists as JSON, the rest plainly.
+    /// The printed form of a value. Objects and lists are printed as JSON, and other values as plain text.
     package static func text(_ value: Value) -> String {
         switch value {
         case .object, .array: GoText.json(value)
@@ -90,7 +90,7 @@ package struct JSONPath: Sendable {
     }
 }
 
-/// Why a template cannot be read or does not fit the data; the text is upstream's.
+/// Why a template cannot be parsed or applied to the data. The message matches upstream's.
 package struct JSONPathError: Error, Hashable, Sendable, CustomStringConvertible {
     package var description: String
     init(_ description: String) { self.description = description }

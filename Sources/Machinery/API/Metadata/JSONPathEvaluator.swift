@@ -4,7 +4,7 @@ import Encoding
 ///
 /// Upstream: kubernetes client-go/util/jsonpath/jsonpath.go.
 struct JSONPathEvaluator {
-    /// A missing field gives nothing instead of an error.
+    /// Whether a missing field produces no result instead of an error.
     let allowsMissingKeys: Bool
 
     func run(_ nodes: [JSONPath.Node], on value: Value) throws(JSONPathError) -> [[Value]] {
@@ -145,7 +145,7 @@ struct JSONPathEvaluator {
     private func passes(
         _ item: Value, _ left: [JSONPath.Step], _ operation: String, _ right: [JSONPath.Step]
     ) throws(JSONPathError) -> Bool {
-        // A field that an item lacks only means that the item does not pass.
+        // If an item lacks a field, the item fails the filter. That is not an error.
         let tolerant = JSONPathEvaluator(allowsMissingKeys: true)
         let lefts = try tolerant.walk(left, from: [item])
         if operation == "exists" { return !lefts.isEmpty }
@@ -187,7 +187,7 @@ struct JSONPathEvaluator {
         }
     }
 
-    /// Negative, zero or positive, for values that can be compared.
+    /// Compares two comparable values. The result is negative, zero or positive.
     private static func order(_ left: Value, _ right: Value) -> Int {
         switch (left, right) {
         case (.string(let left), .string(let right)):

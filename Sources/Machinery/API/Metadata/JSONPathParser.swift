@@ -40,7 +40,7 @@ struct JSONPathParser {
             default: stack[stack.count - 1].body.append(.action(steps))
             }
         }
-        // A range without an end reaches to the end of the template.
+        // A `range` without an `end` extends to the end of the template.
         while stack.count > 1 { close(&stack) }
         return stack[0].body
     }
@@ -268,7 +268,7 @@ extension JSONPathParser {
         character == "_" || character.isLetter || character.isNumber
     }
 
-    /// Go's `%#U`: `U+0026 '&'`.
+    /// Formats a character as Go's `%#U` does, such as `U+0026 '&'`.
     private static func described(_ character: Character) -> String {
         let code = character.unicodeScalars.first?.value ?? 0
         return "U+" + Hex.text(code, width: 4).uppercased() + " '\(character)'"

@@ -24,7 +24,7 @@ package struct LabelSelector: ValueView {
 
     package func matches(_ labels: [String: String]) -> Bool { matches { labels[$0] } }
 
-    /// Whether it selects the object with this metadata; makes no dictionary of the labels.
+    /// Whether the selector matches the object with this metadata. Does not build a dictionary of the labels.
     package func selects(_ metadata: ObjectMeta) -> Bool {
         let labels = metadata.value["labels"]
         return matches { labels[$0].string }

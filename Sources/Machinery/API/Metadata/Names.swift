@@ -4,7 +4,7 @@ import Encoding
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/validation/validation.go.
 package enum Names {
-    /// A DNS subdomain, which most objects use as their name: `web-1.example`.
+    /// Validates a DNS subdomain such as `web-1.example`. Most object names have this form.
     package static func dns1123Subdomain(_ name: String) -> [String] {
         tooLong(name, limit: 253) + subdomain(name)
     }
@@ -17,7 +17,7 @@ package enum Names {
             examples: ["example.com"], pattern: label + "(\\." + label + ")*")
     }
 
-    /// A DNS subdomain with underscores allowed except at the end of a label, as in search domains.
+    /// Validates a search domain: a DNS subdomain in which underscores are allowed, except at the end of a label.
     package static func underscoredSubdomain(_ name: String) -> [String] {
         let labels = name.split(separator: ".", omittingEmptySubsequences: false).map { label in
             let rest = label.hasPrefix("_") ? label.dropFirst() : label
@@ -32,7 +32,7 @@ package enum Names {
                 pattern: "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?(\\._?[a-z0-9]([-_a-z0-9]*[a-z0-9])?)*")
     }
 
-    /// A name without dots, as namespaces and containers have.
+    /// Validates a name without dots, such as the name of a namespace or a container.
     package static func dns1123Label(_ name: String) -> [String] {
         if isLabel(name) { return tooLong(name, limit: 63) }
         // Upstream gives a shorter message if the name is a valid subdomain.
@@ -48,7 +48,7 @@ package enum Names {
             ]
     }
 
-    /// A name without dots that starts with a letter.
+    /// Validates a name that has no dots and starts with a letter.
     package static func dns1035Label(_ name: String) -> [String] {
         let startsWithLetter = name.utf8.first.map(isLower) ?? false
         return tooLong(name, limit: 63)
@@ -59,7 +59,7 @@ package enum Names {
                 examples: ["my-name", "abc-123"], pattern: "[a-z]([-a-z0-9]*[a-z0-9])?")
     }
 
-    /// The key of a label or annotation: `app`, `example.com/app`.
+    /// Validates the key of a label or an annotation, such as `app` or `example.com/app`.
     package static func qualifiedName(_ key: String) -> [String] {
         if key.utf8.count <= 63, isAlphanumericName(key) { return [] }
         let parts = key.parts(between: "/")
@@ -96,7 +96,7 @@ package enum Names {
         return problems
     }
 
-    /// The value of a label; it may be empty.
+    /// Validates the value of a label. The value may be empty.
     package static func labelValue(_ text: String) -> [String] {
         tooLong(text, limit: 63, unit: "bytes")
             + unless(
@@ -106,7 +106,7 @@ package enum Names {
                 examples: ["MyValue", "my_value", "12345"], pattern: "(" + qualified + ")?")
     }
 
-    /// A key of a ConfigMap or Secret, which becomes a file name.
+    /// Validates a key of a ConfigMap or a Secret. Such a key is used as a file name.
     package static func configMapKey(_ key: String) -> [String] {
         var problems = tooLong(key, limit: 253)
         let isGood =
@@ -123,7 +123,7 @@ package enum Names {
         return problems
     }
 
-    /// The name of an environment variable: anything printable without `=`.
+    /// Validates the name of an environment variable. Any printable character except `=` is allowed.
     package static func environmentVariable(_ name: String) -> [String] {
         let isGood = !name.isEmpty && name.utf8.allSatisfy { $0 >= 0x20 && $0 < 0x7f && $0 != 0x3d }
         return isGood
@@ -134,7 +134,7 @@ package enum Names {
             ]
     }
 
-    /// The name of an HTTP header.
+    /// Validates the name of an HTTP header.
     package static func httpHeader(_ name: String) -> [String] {
         unless(
             !name.isEmpty && name.utf8.allSatisfy { isAlphanumeric($0) || $0 == dash },
@@ -142,7 +142,7 @@ package enum Names {
             examples: ["X-Header-Name"], pattern: "[-A-Za-z0-9]+")
     }
 
-    /// A DNS name that may begin with `*.`, like the hosts of an Ingress.
+    /// Validates a DNS name that may begin with `*.`, like the hosts of an Ingress.
     package static func wildcardSubdomain(_ name: String) -> [String] {
         guard name.contains("*") else { return dns1123Subdomain(name) }
         return tooLong(name, limit: 253)
@@ -154,13 +154,13 @@ package enum Names {
                 examples: ["*.example.com"], pattern: "\\*\\." + label + "(\\." + label + ")*")
     }
 
-    /// A C identifier, as shells accept for variables.
+    /// Whether `name` is a C identifier, which is the form that shells accept for variable names.
     package static func isCIdentifier(_ name: String) -> Bool {
         guard let first = name.utf8.first, !isDigit(first) else { return false }
         return name.utf8.allSatisfy { isAlphanumeric($0) || $0 == UInt8(ascii: "_") }
     }
 
-    /// The name of a port: `http`, at most 15 characters.
+    /// Validates a port name such as `http`. The name may have at most 15 characters.
     package static func portName(_ name: String) -> [String] {
         var problems: [String] = []
         if name.utf8.count > 15 { problems.append("must be no more than 15 characters") }
@@ -185,7 +185,7 @@ package enum Names {
         (1...65535).contains(number) ? [] : ["must be between 1 and 65535, inclusive"]
     }
 
-    /// A part of a URL's path, as the names of RBAC objects must be.
+    /// Checks that a name is valid as one segment of a URL path. The names of RBAC objects must have this form.
     package static func pathSegment(_ name: String) -> [String] {
         if name == "." || name == ".." { return ["may not be '\(name)'"] }
         let marks: [Unicode.Scalar] = ["/", "%"]
@@ -215,7 +215,7 @@ extension Names {
         isSubdomain(text) && !text.utf8.contains(dot)
     }
 
-    /// Labels between dots, each of which starts and ends with a lowercase letter or a digit.
+    /// Whether `text` consists of dot-separated labels that each start and end with a lowercase letter or a digit.
     private static func isSubdomain(_ text: String) -> Bool {
         var text = text
         var previous = dot
@@ -247,7 +247,7 @@ extension Names {
         isAlphanumeric(byte) || byte == dash || byte == dot || byte == UInt8(ascii: "_")
     }
 
-    /// Upstream always counts bytes, but its message says so only for some names, such as labels.
+    /// Checks the length in bytes. As upstream, the message says "bytes" only for some names, such as labels.
     private static func tooLong(
         _ text: String, limit: Int, unit: String = "characters"
     ) -> [String] {
@@ -261,7 +261,7 @@ extension Names {
         isGood ? [] : [described(rule(), examples: examples(), pattern: pattern())]
     }
 
-    /// `rule (e.g. 'a',  or 'b', regex used for validation is 'p')`, with upstream's two spaces.
+    /// Formats `rule (e.g. 'a',  or 'b', regex used for validation is 'p')`. The double space matches upstream.
     private static func described(_ rule: String, examples: [String], pattern: String) -> String {
         let list = examples.map { "'\($0)'" }.joined(separator: ",  or ")
         return "\(rule) (e.g. \(list), regex used for validation is '\(pattern)')"

@@ -1,8 +1,8 @@
 /// An exact amount of a resource: `100m`, `1.5Gi`, `12e6`.
 ///
-/// Upstream keeps an integer with a scale, or a big decimal. Both are covered by one integer of
-/// billionths here, because upstream rounds everything finer up to a billionth and caps values at
-/// 2^63-1. Amounts are equal when they are equal as numbers: `1` is `1000m`.
+/// Upstream stores a scaled integer or a big decimal. This type needs only an integer number of billionths, because
+/// upstream rounds smaller fractions up to a billionth and caps values at 2^63-1. Amounts are equal when they are equal
+/// as numbers: `1` is `1000m`.
 ///
 /// Upstream: kubernetes apimachinery/pkg/api/resource/quantity.go.
 package struct Quantity: Sendable {
@@ -16,7 +16,7 @@ package struct Quantity: Sendable {
         case decimalExponent
     }
 
-    /// Billionths. Between -(2^63-1) and 2^63-1 whole units, so sums of many cannot overflow.
+    /// The amount in billionths. It is limited to ±(2^63-1) whole units, so adding many amounts cannot overflow.
     private(set) var nanos: Int128
     package private(set) var format: Format
 
@@ -35,7 +35,7 @@ package struct Quantity: Sendable {
         self.init(nanos: Int128(units) * Self.nano, format: format)
     }
 
-    /// An amount in thousandths, as CPU is counted.
+    /// Creates an amount from thousandths, the usual unit for CPU.
     package init(milli: Int, format: Format = .decimalSI) {
         self.init(nanos: Int128(milli) * 1_000_000, format: format)
     }
@@ -74,7 +74,7 @@ package struct Quantity: Sendable {
         return remainder == 0 ? quotient : quotient + remainder.signum()
     }
 
-    /// What the downward API shows: this amount counted in `divisor`s, rounded up.
+    /// This amount divided by `divisor` and rounded up, as the downward API shows it.
     ///
     /// CPU is counted in thousandths before dividing, everything else in whole units.
     /// Upstream: kubernetes pkg/api/v1/resource/helpers.go convertResourceCPUToString.
@@ -108,7 +108,7 @@ extension Quantity: Hashable, Comparable {
 // MARK: - Writing
 
 extension Quantity: CustomStringConvertible {
-    /// The canonical text: no fraction, the largest suffix that keeps the number whole.
+    /// The canonical text. It has no fraction, and uses the largest suffix that keeps the number whole.
     package var description: String {
         if isZero { return "0" }
         let isBelow1024 = nanos.magnitude < UInt128(1024 * Self.nano)

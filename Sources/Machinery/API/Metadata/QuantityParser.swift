@@ -100,7 +100,7 @@ enum QuantityParser {
 
     /// The amount in billionths, rounded up; `Int128.max` stands for everything too large.
     private static func magnitude(of parts: Parts, _ multiplier: Multiplier) -> Int128 {
-        // Digits finer than a billionth only decide whether to round up.
+        // Digits beyond the billionths place affect only whether the amount is rounded up.
         let kept = multiplier.twos > 0 ? 18 : min(max(9 + multiplier.tens, 0), 27)
         let fraction = parts.fraction.prefix(kept)
         var hasMore = parts.fraction.dropFirst(kept).contains { $0 != zero }

@@ -35,8 +35,8 @@ package enum SelectableFields {
         "reportingController", "type",
     ]
 
-    /// - Throws: A bad request for the first field that objects of `kind` cannot be selected by;
-    ///   `own` are fields that a custom resource adds.
+    /// - Throws: A bad request for the first field that is not selectable for `kind`. `own` lists the additional fields
+    /// of a custom resource.
     package static func check(
         _ selector: FieldSelector, for kind: GroupVersionKind, beside own: [String] = []
     ) throws(Status) {
@@ -51,8 +51,8 @@ package enum SelectableFields {
         }
     }
 
-    /// For kinds without extra fields, the message lists the common ones; two kinds have a special
-    /// message.
+    /// The message for an unsupported field. For a kind without selectable fields of its own, the message lists the
+    /// fields that all kinds support. Job and ResourceSlice have their own messages.
     private static func refusal(
         of field: String, for kind: GroupVersionKind, hasFields: Bool
     ) -> String {

@@ -23,7 +23,7 @@ package struct Selector: Hashable, Sendable, CustomStringConvertible {
             labels.map { LabelRequirement(key: $0.key, operation: .equals, values: [$0.value]) })
     }
 
-    /// The labels of its requirements `key=value`, which every selected object has.
+    /// The labels from the selector's `key=value` requirements. Every selected object has these labels.
     package var requiredLabels: [(String, String)] {
         requirements.compactMap { requirement in
             guard requirement.operation == .equals else { return nil }
@@ -56,7 +56,7 @@ package struct LabelRequirement: Hashable, Sendable, CustomStringConvertible {
 
     package var key: String
     package var operation: Operation
-    /// Sorted, each once.
+    /// The values, sorted and without duplicates.
     package private(set) var values: [String]
 
     package init(key: String, operation: Operation, values: [String] = []) {

@@ -1,6 +1,6 @@
 import Encoding
 
-/// Reads the text of a label selector: one token of lookahead, upstream's words for errors.
+/// Parses a label selector with one token of lookahead. Errors use upstream's messages.
 ///
 /// Upstream: kubernetes apimachinery/pkg/labels/selector.go Lexer, Parser.
 struct SelectorParser {
@@ -146,7 +146,7 @@ struct SelectorParser {
         SelectorError("found '\(item.text)', expected: \(what)")
     }
 
-    /// `asValue`: the words `in` and `notin` count as identifiers.
+    /// Returns the next token without consuming it. With `asValue`, `in` and `notin` count as identifiers.
     private func peek(asValue: Bool = true) -> Item {
         guard position < items.count else { return (.end, "") }
         let item = items[position]

@@ -11,7 +11,7 @@ extension Status {
             details: details(resource, name))
     }
 
-    /// Nothing is served under that path of a registered group.
+    /// The error for an unknown path within a registered API group.
     package static var noSuchResource: Status {
         Status(
             code: 404, reason: .notFound,
@@ -44,7 +44,7 @@ extension Status {
                 + " again")
     }
 
-    /// `name` is empty for a collection. An empty resource means a non-resource path.
+    /// A 403 error. `name` is empty for a collection, and `resource` is empty for a non-resource path.
     package static func forbidden(
         _ resource: GroupResource, _ name: String, _ why: String, causes: [Cause] = []
     ) -> Status {
@@ -100,7 +100,7 @@ extension Status {
             ])
     }
 
-    /// Several things wrong with an object: `Pod "web" is invalid: [a, b]`.
+    /// The error for an object that fails validation: `Pod "web" is invalid: [a, b]`.
     package static func invalid(
         group: String, kind: String, name: String, _ errors: FieldErrorList
     ) -> Status {
@@ -141,7 +141,7 @@ extension Status {
         Status(code: 401, reason: .unauthorized, message: "Unauthorized")
     }
 
-    /// The path exists, but not for this method.
+    /// The error for a path that exists but does not support the request's method.
     package static var methodNotAllowed: Status {
         Status(
             code: 405, reason: .methodNotAllowed,
@@ -157,7 +157,7 @@ extension Status {
             details: Details())
     }
 
-    /// The server cannot produce the media type that the client accepts.
+    /// The server cannot produce any media type that the client accepts.
     package static func notAcceptable(text: String) -> Status {
         Status(code: 406, reason: .notAcceptable, message: text)
     }
@@ -169,17 +169,17 @@ extension Status {
                 + " include: " + accepted.joined(separator: ", "))
     }
 
-    /// 410: the revision or the page asked for is gone.
+    /// A 410 error: the requested revision or page is no longer available.
     package static func expired(_ message: String) -> Status {
         Status(code: 410, reason: .expired, message: message)
     }
 
-    /// A watch from a resourceVersion that is older than the server's history.
+    /// The error for a watch that starts at a resourceVersion older than the server's history.
     package static func tooOld(_ version: UInt64, oldest: UInt64) -> Status {
         expired("too old resource version: \(version) (\(oldest))")
     }
 
-    /// A read from a resourceVersion that the server has not reached yet.
+    /// The error for a read at a resourceVersion that the server has not reached yet.
     package static func tooLargeResourceVersion(_ version: UInt64, current: UInt64) -> Status {
         let text = "Too large resource version"
         return Status(

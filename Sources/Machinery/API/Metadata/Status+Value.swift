@@ -1,6 +1,6 @@
-/// `Status` as the object that is sent.
+/// Converts between `Status` and the API object that is sent to clients.
 extension Status {
-    /// Members in upstream's order.
+    /// The `Status` object, with its members in upstream's order.
     package var value: Value {
         var object = Self.head(status: "Failure")
         if let continueToken { object["metadata"] = ["continue": .string(continueToken)] }
@@ -24,7 +24,7 @@ extension Status {
             continueToken: value["metadata"]["continue"].string)
     }
 
-    /// The response to an immediate delete. In it, `kind` is the plural resource name.
+    /// The response to a deletion that completes immediately. In its details, `kind` is the plural resource name.
     package static func success(_ details: Details) -> Value {
         var object = head(status: "Success")
         object["details"] = details.value

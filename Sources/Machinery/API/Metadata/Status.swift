@@ -1,7 +1,7 @@
 /// The API's only error type: the response to a request that failed.
 ///
-/// The messages are upstream's, because learners will meet them again. Constructors for the common
-/// errors are in `Status+Makers.swift`.
+/// The messages are upstream's, because learners will see them on real clusters. Constructors for the common errors are
+/// in `Status+Makers.swift`.
 package struct Status: Error, Hashable, Sendable {
     package var code: Int
     /// Nil for an internal error without a reason.
@@ -47,7 +47,7 @@ package struct Status: Error, Hashable, Sendable {
     package struct Details: Hashable, Sendable {
         package var name: String?
         package var group: String?
-        /// The resource or the kind, as upstream fills it for that error.
+        /// The resource name or the kind, whichever upstream uses for this error.
         package var kind: String?
         package var uid: String?
         package var causes: [Cause]

@@ -15,20 +15,20 @@ package import Simulation
 ///
 /// Differs: time zones use their rules of 2025 for every year; historical rules are not kept.
 package struct TimeZone: Sendable, Hashable {
-    /// Unit: seconds east of UTC.
+    /// The offset of standard time, in seconds east of UTC.
     private let standard: Int
     private let summer: Summer?
 
     private struct Summer: Hashable {
-        /// Unit: seconds east of UTC.
+        /// The offset in seconds east of UTC.
         var offset: Int
         var begin: Transition
         var end: Transition
     }
-    /// When summer time begins or ends: a day of the year, and the local time before the change.
+    /// When summer time begins or ends: a day of the year, and the time that clocks show just before they change.
     private struct Transition: Hashable {
         var month, week, weekday: Int
-        /// Unit: seconds after midnight; may be negative, or lie on a later day.
+        /// The time in seconds after midnight. It may be negative, or fall on a later day.
         var time: Int
     }
 
@@ -63,7 +63,7 @@ package struct TimeZone: Sendable, Hashable {
         summer = Summer(offset: offset, begin: begin, end: end)
     }
 
-    /// `M10.5.0/3`
+    /// Parses a transition such as `M10.5.0/3`.
     private static func transition(_ text: String) -> Transition? {
         let halves = text.dropFirst().split(separator: "/", maxSplits: 1).map(String.init)
         let numbers = halves[0].split(separator: ".").compactMap { Int($0) }
@@ -74,7 +74,7 @@ package struct TimeZone: Sendable, Hashable {
         }
     }
 
-    /// Unit: seconds east of UTC at this instant.
+    /// The offset at `instant`, in seconds east of UTC.
     package func offset(at instant: SimulatedInstant) -> Int {
         guard let summer else { return standard }
         let year = CivilTime(instant, secondsFromUTC: standard).year
@@ -86,7 +86,7 @@ package struct TimeZone: Sendable, Hashable {
         return isSummer ? summer.offset : standard
     }
 
-    /// The first change of the clocks after `start` and not after `end`; nil if there is none.
+    /// The first clock change after `start`, up to and including `end`; nil if there is none.
     package func change(
         after start: SimulatedInstant, through end: SimulatedInstant
     ) -> SimulatedInstant? {
@@ -105,7 +105,7 @@ package struct TimeZone: Sendable, Hashable {
     {
         let first = CivilTime(year: year, month: transition.month, day: 1, secondsFromUTC: offset)
         var day = 1 + (transition.weekday - first.weekday + 7) % 7 + (transition.week - 1) * 7
-        // Week 5 is the last one, which in many months is the fourth.
+        // Week 5 means the last week. In many months, that is the fourth week.
         let next = CivilTime(
             year: transition.month == 12 ? year + 1 : year, month: transition.month % 12 + 1,
             day: 1,
@@ -122,7 +122,7 @@ private struct RuleReader {
 
     init(_ text: String) { rest = Substring(text) }
 
-    /// `CET` or `<+0330>`.
+    /// Skips a zone name such as `CET` or `<+0330>`.
     mutating func skipName() {
         if rest.first == "<" {
             rest = rest.drop { $0 != ">" }.dropFirst()
@@ -131,7 +131,7 @@ private struct RuleReader {
         }
     }
 
-    /// `-3:30`, in seconds; nil if no time is next.
+    /// Reads a time such as `-3:30`, and returns it in seconds; nil if no time comes next.
     mutating func readTime() -> Int? {
         let text = rest.prefix { $0.isNumber || $0 == ":" || $0 == "-" || $0 == "+" }
         rest = rest.dropFirst(text.count)

@@ -1,4 +1,4 @@
-/// Finds the items of a list by name: the value of their merge key, or the item if there is no key.
+/// Finds list items by name. An item's name is the value of its merge key, or the item itself if there is no merge key.
 ///
 /// The first few names are searched one by one, which is faster than hashing for a pod's conditions.
 package struct ItemPlaces {

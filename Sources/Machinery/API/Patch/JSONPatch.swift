@@ -1,4 +1,4 @@
-/// A list of operations on paths of an object, each of which must succeed.
+/// A list of operations on the paths of an object. Every operation must succeed.
 ///
 /// ```json
 /// [{"op": "replace", "path": "/spec/replicas", "value": 3},
@@ -42,7 +42,7 @@ package struct JSONPatch: Sendable {
         self.operations = operations
     }
 
-    /// - Throws: The server's terse 422 when an operation fails; it does not say which.
+    /// - Throws: The API server's generic 422 if an operation fails. The error does not identify the operation.
     package func apply(to object: Value) throws(Status) -> Value {
         var result = object
         var budget = PatchLimits.copiedValues
@@ -52,8 +52,8 @@ package struct JSONPatch: Sendable {
         return result
     }
 
-    /// False when the operation cannot be done. As upstream's library does, `replace` also adds a
-    /// member that an object lacks.
+    /// Performs one operation, and returns false if it fails. As in upstream's library, `replace` also adds a missing
+    /// member to an object.
     private static func perform(
         _ operation: Operation, on document: inout Value, _ budget: inout Int
     ) -> Bool {
@@ -77,7 +77,7 @@ package struct JSONPatch: Sendable {
         }
     }
 
-    /// Subtracts the number of values in `value` from the budget, and stops when that is used up.
+    /// Subtracts the number of values in `value` from the budget. Stops when the budget is used up.
     private static func count(_ value: Value, _ budget: inout Int) {
         budget -= 1
         if budget < 0 { return }

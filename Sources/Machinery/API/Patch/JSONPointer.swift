@@ -33,7 +33,7 @@ package struct JSONPointer: Hashable, Sendable {
         return isEscaped ? result + "~" : result
     }
 
-    /// The value there; nil if there is none.
+    /// The value at this path; nil if there is none.
     package func value(in document: Value) -> Value? {
         var value = document
         for token in tokens {
@@ -80,7 +80,7 @@ package struct JSONPointer: Hashable, Sendable {
 
     /// Sets the member at `path` to `new`; if the path ends in a list, `edit` changes that list.
     ///
-    /// It works in place: a patch of many operations would otherwise copy a large object for each.
+    /// The change is made in place. Otherwise each operation of a long patch would copy a large object.
     private func change(
         _ value: inout Value, _ path: ArraySlice<String>, to new: Value?,
         edit: (inout [Value], String) -> Bool

@@ -1,5 +1,5 @@
-/// A patch that looks like the object: members replace members, null removes them, lists are
-/// replaced as a whole.
+/// A patch with the same shape as the object. Its members replace the object's members, a null removes a member, and a
+/// list replaces the whole list.
 ///
 /// Source: RFC 7386.
 package enum MergePatch {
@@ -33,7 +33,7 @@ package enum MergePatch {
         return patch.object.sorted
     }
 
-    /// What `kubectl apply` sends for custom resources.
+    /// Creates the patch that `kubectl apply` sends for custom resources.
     ///
     /// The patch removes fields that were applied before and are now absent, and sets all desired
     /// fields. The rest of `current` stays.

@@ -8,7 +8,7 @@ package enum Patch: Sendable {
 
     /// Reads a decoded body. `mediaType` is one of `MediaType`'s patch types, without parameters.
     ///
-    /// - Throws: A bad request in Go's words when the body has the wrong shape.
+    /// - Throws: A bad request with Go's error message if the body has the wrong shape.
     package init(mediaType: String, body: Value) throws(Status) {
         switch mediaType {
         case MediaType.jsonPatch: self = .json(try JSONPatch(body))
@@ -33,7 +33,7 @@ package enum Patch: Sendable {
 
     /// The patched object; `type` is the kind's schema, nil for custom resources.
     ///
-    /// - Throws: What the API server answers when the patch does not fit.
+    /// - Throws: The API server's error if the patch cannot be applied.
     package func apply(
         to object: Value, type: TypeSchema?, in schema: some SchemaLookup
     ) throws(Status) -> Value {
@@ -41,8 +41,8 @@ package enum Patch: Sendable {
             if ValueDepth.exceeds(value, limit: PatchLimits.depth) { throw .unprocessable }
             return value
         }
-        // A merge is no deeper than its patch or its object, so checking the patch is enough. A JSON
-        // patch can copy a value into itself, so its result is checked.
+        // The result of a merge patch is no deeper than the patch or the object, so check only the patch. A JSON patch
+        // can copy a value into itself, so check the result of a JSON patch.
         switch self {
         case .json(let patch): return try shallow(patch.apply(to: object))
         case .merge(let patch): return MergePatch.apply(try shallow(.object(patch)), to: object)
@@ -75,7 +75,7 @@ extension Value {
 
 /// Size limits for patches.
 enum PatchLimits {
-    /// Operations of one JSON patch. Upstream: apiserver/pkg/endpoints/handlers/patch.go.
+    /// The most operations in one JSON patch. Upstream: apiserver/pkg/endpoints/handlers/patch.go.
     static let operations = 10_000
     /// The most values that the `copy` operations of one JSON patch may create.
     static let copiedValues = 300_000

@@ -1,6 +1,6 @@
 import Encoding
 
-/// Makes strategic merge patches: what `kubectl apply`, `label` and `edit` send.
+/// Creates the strategic merge patches that `kubectl apply`, `label` and `edit` send.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/strategicpatch/patch.go CreateTwoWayMergePatch,
 /// CreateThreeWayMergePatch.
@@ -23,11 +23,11 @@ package struct StrategicDiff<Schema: SchemaLookup> {
         Self.sorted(try diff(original, modified, type, Options()))
     }
 
-    /// What `kubectl apply` sends.
+    /// Creates the patch that `kubectl apply` sends.
     ///
-    /// `original` was applied last, `modified` is to be applied now, `current` is live. The patch
-    /// deletes what was in `original` and is no longer in `modified`, and sets what differs between
-    /// `current` and `modified`; what only others have set in `current` stays.
+    /// `original` is the last applied object, `modified` the desired one, and `current` the live one. The patch deletes
+    /// what was in `original` and is no longer in `modified`, and sets what differs between `current` and `modified`.
+    /// The patch keeps fields that were set only by other clients.
     package func createThreeWay(
         original: Object, modified: Object, current: Object, type: TypeSchema?
     ) throws(Status) -> Object {
@@ -73,7 +73,7 @@ package struct StrategicDiff<Schema: SchemaLookup> {
         return patch.object
     }
 
-    /// Adds the list `name`, its deletions and its order to `patch`, as far as they are needed.
+    /// Adds the list `name`, its deletions and its order to `patch`, each only if needed.
     private func diffLists(
         _ original: [Value], _ modified: [Value], _ name: String, _ field: FieldSchema?,
         _ options: Options, _ patch: inout ObjectEditor
@@ -97,11 +97,11 @@ package struct StrategicDiff<Schema: SchemaLookup> {
         }
     }
 
-    /// The items of a list that are new or differ, in the order of `modified`, and then
-    /// `{"name": "x", "$patch": "delete"}` for those that are gone, in the order of their keys.
+    /// Returns the new or changed items of a list in the order of `modified`, followed by one
+    /// `{"name": "x", "$patch": "delete"}` for each removed item, sorted by key.
     ///
-    /// An item whose key occurs twice in `original` and once in `modified` counts as gone, although
-    /// the server then removes both.
+    /// If a key occurs twice in `original` and once in `modified`, the patch gets a delete directive for that key. The
+    /// server then removes both occurrences.
     private func diffItems(
         _ original: [Value], _ modified: [Value], _ key: String, _ type: TypeSchema?,
         _ options: Options
@@ -176,7 +176,7 @@ package struct StrategicDiff<Schema: SchemaLookup> {
             "map: \(GoText.plain(item)) does not contain declared merge key: \(key)")
     }
 
-    /// Members in the order of their names, at every level, as Go writes maps.
+    /// Sorts the members by name at every level, as Go does when it writes maps.
     private static func sorted(_ object: Object) -> Object {
         var result: [Object.Member] = []
         for (name, value) in object.sorted { result.append((name, sorted(value))) }

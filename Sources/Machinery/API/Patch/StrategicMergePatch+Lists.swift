@@ -1,6 +1,6 @@
 import Encoding
 
-/// How lists are merged: by key where items are objects, as sets where they are scalars.
+/// Merges lists. Lists of objects are merged by key, and lists of scalars are merged as sets.
 extension StrategicMergePatch {
     func mergeLists(
         _ original: [Value], _ patch: [Value], _ field: FieldSchema?, _ mode: Mode,
@@ -27,7 +27,7 @@ extension StrategicMergePatch {
         return Self.ordered(merged, by: changes, then: kept, key: key)
     }
 
-    /// `$patch` in items: `delete` removes the item with that key, `replace` the whole list.
+    /// Applies `$patch` in list items: `delete` removes the item with that key, and `replace` replaces the list.
     private func obeyItemDirectives(
         _ original: [Value], _ patch: [Value], _ key: String, _ mode: Mode
     ) throws(Status) -> (original: [Value], patch: [Value]) {
@@ -80,7 +80,7 @@ extension StrategicMergePatch {
             "map: \(GoText.plain(item)) does not contain declared merge key: \(key)")
     }
 
-    /// `$setElementOrder/x`: merges the list `x` too, and puts the result into that order.
+    /// For each `$setElementOrder/x` directive, merges the list `x` and sorts the result into the given order.
     func mergeOrderedLists(
         _ original: inout Object, _ patch: inout Object, _ type: TypeSchema?, _ mode: Mode
     ) throws(Status) {
@@ -153,8 +153,8 @@ extension StrategicMergePatch {
         return left[key] != nil && left[key] == right[key]
     }
 
-    /// Sorts the items that `order` names, and interleaves the others in the order of `server`.
-    /// Another item comes first only if the server had it before the next named item.
+    /// Sorts the items that `order` lists, and interleaves the unlisted items in the order of `server`. An unlisted
+    /// item goes before the next listed item only if the two items have that order in `server`.
     static func ordered(
         _ items: [Value], by order: [Value], then server: [Value], key: String?
     ) -> [Value] {

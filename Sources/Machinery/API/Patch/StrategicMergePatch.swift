@@ -18,10 +18,10 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
 
     package init(schema: Schema) { self.schema = schema }
 
-    /// The patched object. With a nil `type`, members are merged and lists replaced; upstream
-    /// refuses that case.
+    /// Returns the patched object. If `type` is nil, members are merged and lists are replaced. Upstream rejects a
+    /// patch in that case.
     ///
-    /// - Throws: What the API server answers to a patch that does not fit.
+    /// - Throws: The API server's error if the patch cannot be applied.
     package func apply(
         _ patch: Object, to original: Object, type: TypeSchema?
     ) throws(Status) -> Object {
@@ -66,7 +66,7 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
         return result.object
     }
 
-    /// `$patch` in an object: it is replaced by the rest of the patch, or emptied.
+    /// Applies an object's `$patch` directive, which replaces the object with the rest of the patch, or empties it.
     private func whole(_ directive: Value, _ patch: Object) throws(Status) -> Object {
         var rest = patch
         rest[Directive.patch] = nil
@@ -101,7 +101,7 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
         }
     }
 
-    /// The type of a field, of its items or of its values; nil where the schema ends.
+    /// The type of a field or, for a list or a map, the type of its elements. Nil if the schema has no such type.
     func itemType(of field: FieldSchema?) -> TypeSchema? {
         guard let field else { return nil }
         switch field.type {
@@ -111,7 +111,7 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
         }
     }
 
-    /// `$retainKeys`: members of the original that the list does not name are removed.
+    /// Applies `$retainKeys`: removes the original's members that the directive does not list.
     private func retainKeys(
         _ original: inout Object, _ patch: inout Object, _ mode: Mode
     ) throws(Status) {
@@ -129,7 +129,7 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
         original = original.keeping(retained.contains)
     }
 
-    /// Keeps a directive when joining two patches. Throws if the first patch has a different one.
+    /// Keeps a directive when joining two patches. Throws if the first patch has a different value for it.
     func keep(_ directive: Value, as name: String, in original: inout Object) throws(Status) {
         if let present = original[name], present != directive {
             throw .plainInternal(

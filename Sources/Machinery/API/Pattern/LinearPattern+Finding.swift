@@ -1,6 +1,6 @@
 extension LinearPattern {
-    /// Up to `limit` matches, from the left. Of several at one position, the pattern's earlier
-    /// alternative wins.
+    /// Returns up to `limit` matches, from left to right. If several alternatives match at one position, the one that
+    /// comes first in the pattern wins.
     package func finds(in text: String, limit: Int = .max) -> [String] {
         let scalars = text.unicodeScalars.map(\.value)
         var found: [String] = []

@@ -5,8 +5,8 @@ extension LinearPattern {
         try self.init("^(?:\(source))$")
     }
 
-    /// `template` with `$1` or `${1}` replaced by the groups of a match at the start of `text`; nil
-    /// without such a match.
+    /// Matches the start of `text`, and returns `template` with `$1` or `${1}` replaced by the captured groups. Returns
+    /// nil if there is no match at the start.
     package func expand(_ template: String, matching text: String) -> String? {
         let scalars = Array(text.unicodeScalars)
         var tried: Set<Int> = []
@@ -15,7 +15,7 @@ extension LinearPattern {
         }
     }
 
-    /// The matches in `text` from the left, at most `limit`, which do not overlap.
+    /// Returns up to `limit` non-overlapping matches in `text`, from left to right.
     package func allMatches(in text: String, limit: Int = .max) -> [Match] {
         let scalars = Array(text.unicodeScalars)
         let values = scalars.map(\.value)
@@ -52,9 +52,9 @@ extension LinearPattern {
 
     /// One match with its groups.
     package struct Match: Sendable {
-        /// Unit: Unicode scalars.
+        /// The position of the match, counted in Unicode scalars.
         package let range: Range<Int>
-        /// The whole match, then each group up to the last one that took part.
+        /// The whole match, followed by the text of each group. The list ends at the last group that matched.
         package let groups: [String?]
 
         fileprivate init(_ scalars: [Unicode.Scalar], _ slots: [Int: Int]) {

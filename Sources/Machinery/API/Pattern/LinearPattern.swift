@@ -68,7 +68,7 @@ package struct LinearPattern: Sendable {
         return false
     }
 
-    /// Where a match that begins at `start` ends; nil if none does.
+    /// The end position of a match that begins at `start`; nil if no match begins there.
     func end(ofMatchAt start: Int, in scalars: [UInt32]) -> Int? {
         var current = Threads(program.count)
         var next = Threads(program.count)
@@ -92,7 +92,7 @@ package struct LinearPattern: Sendable {
         return end
     }
 
-    /// The instructions that wait for a character, each once.
+    /// The set of instructions that are waiting for the next character.
     private struct Threads {
         var places: [Int] = []
         private var isThere: [Bool]
@@ -198,12 +198,12 @@ struct LinearPatternCompiler {
         }
     }
 
-    /// The choice between another iteration and the current end of the program.
+    /// An instruction that either starts another iteration or jumps to the current end of the program.
     private func turn(at place: Int, isLazy: Bool) -> LinearPattern.Instruction {
         isLazy ? .split(program.count, place + 1) : .split(place + 1, program.count)
     }
 
-    /// Each iteration may be the last: `(x(x(x)?)?)?`.
+    /// Emits `count` optional iterations, nested so that the match can stop after any of them: `(x(x(x)?)?)?`.
     private mutating func emitOptional(
         _ inner: PatternNode, count: Int, isLazy: Bool
     ) throws(LinearPattern.Failure) {

@@ -1,6 +1,6 @@
 /// Reads the text of a `LinearPattern`.
 ///
-/// Upstream: Go's regexp/syntax/parse.go, whose error texts these are.
+/// Upstream: Go's regexp/syntax/parse.go. The error messages come from that file.
 struct LinearPatternParser {
     typealias Failure = LinearPattern.Failure
     typealias CharacterSet = LinearPattern.CharacterSet
@@ -169,7 +169,7 @@ struct LinearPatternParser {
         return captures ? .group(number, node) : node
     }
 
-    /// `(?i:` and `(?i)`: true if a group follows.
+    /// Reads flags. Returns true for `(?i:`, where a group follows, and false for `(?i)`.
     private mutating func readFlags(from start: Int) throws(Failure) -> Bool {
         var value = true
         while let scalar = next {

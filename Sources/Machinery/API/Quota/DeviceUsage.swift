@@ -1,4 +1,4 @@
-/// How many devices of each class a ResourceClaim asks for at most.
+/// Computes the maximum number of devices of each class that a ResourceClaim can get.
 ///
 /// Upstream: kubernetes pkg/quota/v1/evaluator/core/resource_claims.go.
 enum DeviceUsage {

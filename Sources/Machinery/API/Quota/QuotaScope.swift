@@ -1,8 +1,8 @@
-/// Which objects a quota is about: its `scopes` and `scopeSelector`, all of which must hold.
+/// Decides which objects a quota covers. An object must match all of `scopes` and `scopeSelector`.
 ///
 /// Upstream: kubernetes pkg/quota/v1/evaluator/core/pods.go podMatchesScopeFunc.
 package enum QuotaScope {
-    /// Whether the quota with this `spec` counts `object`, of `resource`.
+    /// Whether the quota with this `spec` applies to `object`, an instance of `resource`.
     package static func matches(_ spec: Value?, _ object: Value, of resource: GroupResource)
         -> Bool
     {
@@ -24,7 +24,7 @@ package enum QuotaScope {
         if isClaim, resource.group.isEmpty, scope == "VolumeAttributesClass" {
             return matches(requirement, names: attributesClasses(of: object))
         }
-        // The other scopes are properties of pods; a quota with scopes counts nothing else.
+        // The other scopes describe pods. A quota with these scopes does not cover any other resource.
         guard resource.group.isEmpty, resource.resource == "pods" else { return false }
         let spec = object["spec"]
         switch scope {

@@ -2,17 +2,17 @@ package import Simulation
 
 /// How much one object counts against the quotas of its namespace.
 ///
-/// The API server uses this before it stores an object, and the quota controller when it recounts;
-/// both must get the same numbers.
+/// The API server computes the usage before it stores an object. The quota controller computes it again when it
+/// recounts. Both must get the same numbers.
 ///
 /// Upstream: kubernetes pkg/quota/v1/evaluator/core.
 package struct QuotaUsage: Sendable {
-    /// The plural resource name. The core group is empty.
+    /// The API group and the plural resource name. The core group's name is empty.
     package let resource: GroupResource
 
     package init(_ resource: GroupResource) { self.resource = resource }
 
-    /// The resources that a quota can count under their plain name, as well as `count/...`.
+    /// The resources that a quota can count under their plain name, in addition to their `count/...` name.
     private static let counted: Set<String> = [
         "pods", "services", "replicationcontrollers", "resourcequotas", "secrets", "configmaps",
         "persistentvolumeclaims",
@@ -20,7 +20,7 @@ package struct QuotaUsage: Sendable {
     private static let classSuffix = ".storageclass.storage.k8s.io/"
 
     private var isCore: Bool { resource.group.isEmpty }
-    /// `count/deployments.apps`.
+    /// The quota entry that counts these objects, such as `count/deployments.apps`.
     package var countName: String { "count/\(resource)" }
 
     /// Whether the quota entry `name` applies to this resource.
@@ -38,7 +38,7 @@ package struct QuotaUsage: Sendable {
         }
     }
 
-    /// `cpu`, `requests.memory`, `limits.cpu`, `requests.example.com/gpu`, `hugepages-2Mi`.
+    /// Whether `name` is like `cpu`, `requests.memory`, `limits.cpu`, `requests.example.com/gpu` or `hugepages-2Mi`.
     private static func isCompute(_ name: String) -> Bool {
         if name == "requests.storage" || name.contains(classSuffix) { return false }
         return ["cpu", "memory", "ephemeral-storage"].contains(name)
@@ -46,7 +46,7 @@ package struct QuotaUsage: Sendable {
             || name.hasPrefix("hugepages-")
     }
 
-    /// The amounts that `object` uses of a quota at `now`.
+    /// The amounts that `object` counts against a quota at the time `now`.
     package func amounts(of object: Value, now: SimulatedInstant) -> ResourceAmounts {
         var amounts = ResourceAmounts([countName: Quantity(1)])
         if resource == DeviceUsage.resource {
@@ -78,7 +78,7 @@ package struct QuotaUsage: Sendable {
         let requests = PodResources.requests(spec)
         for name in requests.names {
             amounts["requests." + name] = requests[name]
-            // These resources also have a short name. Extended resources need the `requests.`
+            // A quota can also name these resources without the `requests.` prefix. Extended resources always need the
             // prefix.
             if ["cpu", "memory", "ephemeral-storage"].contains(name)
                 || name.hasPrefix("hugepages-")

@@ -2,7 +2,7 @@
 ///
 /// Upstream: kubernetes apiserver/pkg/quota/v1/resources.go.
 package struct ResourceAmounts: Hashable, Sendable {
-    /// Shape: `requests.cpu` to its amount.
+    /// Maps a resource name, such as `requests.cpu`, to its amount.
     package private(set) var amounts: [String: Quantity]
 
     package init(_ amounts: [String: Quantity] = [:]) { self.amounts = amounts }
@@ -26,7 +26,7 @@ package struct ResourceAmounts: Hashable, Sendable {
         .object(Object(names.map { ($0, .string((amounts[$0] ?? .zero).description)) }))
     }
 
-    /// `cpu=200m,pods=2`, as refusals print it.
+    /// The amounts as quota errors print them: `cpu=200m,pods=2`.
     package var text: String {
         names.map { "\($0)=\(amounts[$0] ?? .zero)" }.joined(separator: ",")
     }
@@ -49,7 +49,7 @@ package struct ResourceAmounts: Hashable, Sendable {
         return rest
     }
 
-    /// For each resource the larger of the two.
+    /// Returns the larger of the two amounts for each resource.
     package func maximum(_ other: ResourceAmounts) -> ResourceAmounts {
         var result = self
         for (name, amount) in other.amounts {

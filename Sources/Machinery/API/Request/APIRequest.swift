@@ -16,7 +16,7 @@ package struct APIRequest: Sendable {
     package var body: Body
     /// The client at the other end of the connection.
     package var peer: Peer
-    /// The caller's own terminal, for an `exec` with a tty from inside the process.
+    /// The caller's own terminal. It is set if an in-process caller runs `exec` with a tty.
     package var terminal: (any Terminal)?
 
     package init(
@@ -35,11 +35,11 @@ package struct APIRequest: Sendable {
         case none
         /// Encoded as the `Content-Type` header says.
         case bytes([UInt8])
-        /// From inside the process: a tree of the kind that its `apiVersion` and `kind` name, or a
-        /// patch of the type that `Content-Type` names.
+        /// An unencoded body from an in-process client: either an object with `apiVersion` and `kind`, or a patch of
+        /// the type that `Content-Type` names.
         case value(Value)
 
-        /// The bytes on a socket; a tree becomes JSON.
+        /// The body as it is sent over a socket. A value tree is encoded as JSON.
         package var encoded: [UInt8] {
             switch self {
             case .none: []
@@ -63,7 +63,7 @@ package struct APIRequest: Sendable {
         }
     }
 
-    /// Path and query, as the request's first line has them.
+    /// The path and the query, as they appear in the request line.
     package var target: String { query.isEmpty ? path : path + "?" + URLQuery.format(query) }
 
     /// The first value of the query parameter `name`.
@@ -114,7 +114,7 @@ package enum MediaType {
     package static let valueTree = "application/vnd.kubarium.value-tree"
 }
 
-/// Sends a request and gives its answer: over the simulated network, or straight to a handler.
+/// Sends a request over the simulated network or directly to a handler, and returns the response.
 package protocol APITransport: Sendable {
     /// - Throws: When no answer came at all (refused, unreachable, cancelled).
     func send(_ request: APIRequest) async throws(TransportError) -> APIResponse
@@ -122,7 +122,7 @@ package protocol APITransport: Sendable {
 
 /// Why a request got no answer.
 package enum TransportError: Error, Hashable, Sendable {
-    /// The text as Go's client has it: `dial tcp 192.168.2.204:6443: connect: connection refused`.
+    /// The text is the message of Go's client: `dial tcp 192.168.2.204:6443: connect: connection refused`.
     case unreachable(String)
     case cancelled
 }

@@ -1,4 +1,4 @@
-/// One question to the authorizers: may this user do that?
+/// A question to the authorizers: may this user perform this action?
 ///
 /// Upstream: kubernetes apiserver/pkg/authorization/authorizer/interfaces.go Attributes.
 package struct AccessRequest: Hashable, Sendable {
@@ -10,13 +10,13 @@ package struct AccessRequest: Hashable, Sendable {
     package var subresource = ""
     package var namespace = ""
     package var name = ""
-    /// What a list or a watch is limited to: `spec.nodeName=server5-node1`.
+    /// The field selector of a list or watch request, such as `spec.nodeName=server5-node1`.
     package var fieldSelector = ""
     /// The path of a non-resource request: `/healthz`.
     package var path = ""
     package var isResourceRequest: Bool
 
-    /// About a resource.
+    /// Creates a request for access to a resource.
     package init(
         user: UserInfo, verb: String, group: String, version: String = "", resource: String,
         subresource: String = "", namespace: String = "", name: String = ""
@@ -32,7 +32,7 @@ package struct AccessRequest: Hashable, Sendable {
         isResourceRequest = true
     }
 
-    /// About a path.
+    /// Creates a request for access to a non-resource path.
     package init(user: UserInfo, verb: String, path: String) {
         self.user = user
         self.verb = verb
@@ -60,7 +60,7 @@ package struct AccessRequest: Hashable, Sendable {
     }
 }
 
-/// The answer, with the reason that `kubectl auth can-i` and the 403 show.
+/// An authorizer's decision, with the reason that appears in `kubectl auth can-i` and in a 403 response.
 package struct AccessDecision: Sendable {
     package enum Verdict: Sendable { case allow, deny, noOpinion }
     package var verdict: Verdict

@@ -2,17 +2,17 @@ package import Simulation
 
 /// The open streams of a command that a remote client runs in a container.
 ///
-/// Made by the API server for `exec` and `attach`, joined to the process by the kubelet, used by
-/// kubectl in this process or carried over a WebSocket by the gateway.
+/// The API server creates a session for `exec` and `attach`, and the kubelet connects it to the command. An in-process
+/// kubectl uses the session directly; otherwise the gateway carries it over a WebSocket.
 package final class RemoteSession: Sendable {
-    /// What the caller writes and the command reads; closed at once if no stdin was asked for.
+    /// The pipe from the caller to the command. It is closed at once if the caller did not request stdin.
     package let standardInput: BytePipe
     /// Whether the caller asked for stdin.
     package let hasInput: Bool
     package let standardOutput: BytePipe
     package let standardError: BytePipe
-    /// The caller's own terminal, when a tty was asked for from inside this process: the shell in
-    /// the container then reads lines from it as a local one would.
+    /// The caller's own terminal, if an in-process caller requested a tty. The shell in the container then reads lines
+    /// from this terminal, as a local shell would.
     package let terminal: (any Terminal)?
     private let outcome: Mailbox<Outcome>
     private let departure: Mailbox<Void>
@@ -26,8 +26,8 @@ package final class RemoteSession: Sendable {
         case failed(Status)
     }
 
-    /// Ctrl-Z at `terminal` does not stop the caller, because its command would keep reading lines.
-    /// The key goes to a shell in the container, or else to `onSuspend`.
+    /// Creates a session. Ctrl-Z at `terminal` goes to the container's shell if there is one, and otherwise to
+    /// `onSuspend`. Ctrl-Z must not suspend the caller, because the remote command would keep reading lines.
     package init(
         _ simulation: Simulation, hasInput: Bool = true, terminal: (any Terminal)? = nil,
         onSuspend: @escaping @Sendable () -> Void = {}
@@ -47,10 +47,10 @@ package final class RemoteSession: Sendable {
     /// The last terminal size that the caller has reported.
     package var size: TerminalSize { window.value }
 
-    /// For the caller: its terminal has another size now.
+    /// Records the new size of the caller's terminal.
     package func resize(_ size: TerminalSize) { window.value = size }
 
-    /// For the kubelet: the command has ended.
+    /// The kubelet calls this when the command has ended.
     package func finish(_ result: Outcome) {
         giveBackTerminal.value.take()?()
         outcome.send(result)
@@ -61,15 +61,15 @@ package final class RemoteSession: Sendable {
         standardInput.closeReading()
     }
 
-    /// For the caller: how the command ended; nil if the connection was lost.
+    /// Lets the caller wait for the command's outcome. Returns nil if the connection was lost.
     package func wait() async throws(CancellationError) -> Outcome? { try await outcome.next() }
 
-    /// For the kubelet: returns once the caller has gone away, or the command has ended.
+    /// Lets the kubelet wait until the caller has disconnected or the command has ended.
     package func waitForDeparture() async throws(CancellationError) {
         _ = try await departure.next()
     }
 
-    /// For the caller: it disconnects. A command without a terminal keeps running.
+    /// Disconnects the caller. A command without a terminal keeps running.
     package func abandon() {
         giveBackTerminal.value.take()?()
         departure.finish()

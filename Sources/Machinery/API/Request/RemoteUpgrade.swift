@@ -12,7 +12,7 @@ package enum RemoteUpgrade: Sendable {
     case ports(any PodPorts)
 }
 
-/// A command that waits to be started, with the streams that its caller asked for.
+/// A command that has not started yet, and the streams that its caller requested.
 package struct RemoteCommandRequest: Sendable {
     package var stdin: Bool
     package var stdout: Bool

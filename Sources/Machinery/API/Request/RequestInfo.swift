@@ -6,7 +6,7 @@ import Encoding
 /// GET /api/v1/namespaces/default/pods/web/log
 ///     verb get, version v1, namespace default, resource pods, name web, subresource log
 /// ```
-/// Authorization and audit see nothing else of a request.
+/// Authorization and audit see only this information about a request.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/request/requestinfo.go NewRequestInfo.
 package struct RequestInfo: Hashable, Sendable {
@@ -17,7 +17,7 @@ package struct RequestInfo: Hashable, Sendable {
     /// `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, `deletecollection`; the
     /// method in lower case for a non-resource request.
     package var verb: String
-    /// `api` or `apis`; empty otherwise.
+    /// `api` or `apis` for an API path; empty for other paths.
     package var prefix = ""
     package var group = ""
     package var version = ""
@@ -25,7 +25,7 @@ package struct RequestInfo: Hashable, Sendable {
     package var resource = ""
     package var subresource = ""
     package var name = ""
-    /// The path's segments from the resource on.
+    /// The path's segments, starting with the resource.
     package var parts: [String] = []
 
     package var groupVersionResource: GroupVersionResource {
@@ -41,8 +41,8 @@ package struct RequestInfo: Hashable, Sendable {
         defer { if !isResourceRequest { verb = method.lowercased() } }
         // No resource path begins with two slashes.
         if self.path.hasPrefix("//") { return }
-        // An encoded slash separates segments like a plain one. An empty segment counts as a name,
-        // which matches nothing.
+        // An encoded slash separates segments like a plain one. An empty segment is treated as a name that matches
+        // nothing.
         var segments = self.path.parts(between: "/")[...]
         if segments.first == "" { segments.removeFirst() }
         while segments.last == "" { segments.removeLast() }
@@ -103,7 +103,7 @@ package struct RequestInfo: Hashable, Sendable {
             let wanted = (try? FieldSelector(parsing: text))?.exactValue(of: "metadata.name"),
             Names.pathSegment(wanted).isEmpty
         else { return }
-        // A field selector for one name counts as a request for that object.
+        // A request whose field selector matches one name is treated as a request for that object.
         name = wanted
     }
 

@@ -19,13 +19,13 @@ package enum URLQuery {
         return pairs
     }
 
-    /// `a=1&b=two+words`: in the order of `pairs`, encoded as Go's `Values.Encode` does.
+    /// Formats `pairs` in order, such as `a=1&b=two+words`. The encoding matches Go's `Values.Encode`.
     package static func format(_ pairs: [Pair]) -> String {
         pairs.map { "\(encode($0.name, spaceAsPlus: true))=\(encode($0.value, spaceAsPlus: true))" }
             .joined(separator: "&")
     }
 
-    /// Path and pairs of `/api/v1/pods?watch=1`; a fragment is dropped.
+    /// Splits a target such as `/api/v1/pods?watch=1` into its path and query pairs. Drops any fragment.
     package static func split(_ target: String) -> (path: String, query: [Pair]) {
         let withoutFragment = target.splitOnce("#")?.0 ?? target
         guard let (path, query) = withoutFragment.splitOnce("?") else {

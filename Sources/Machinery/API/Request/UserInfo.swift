@@ -5,7 +5,7 @@ package struct UserInfo: Hashable, Sendable {
     /// A service account's uid; empty for certificates.
     package var uid: String
     package var groups: [String]
-    /// Further facts, such as the pod that a token is bound to. Names in sorted order.
+    /// Further facts, such as the pod that a token is bound to. The names are in sorted order.
     package var extra: [String: [String]]
 
     package init(
@@ -25,7 +25,7 @@ package struct UserInfo: Hashable, Sendable {
     package static let apiServer = UserInfo(
         username: "system:apiserver", groups: ["system:masters", "system:authenticated"])
 
-    /// The user as reviews and certificate requests carry it.
+    /// The user in the form that reviews and certificate requests use.
     package var value: Value {
         var object = Object()
         object["username"] = .string(username)

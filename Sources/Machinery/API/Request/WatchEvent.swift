@@ -10,7 +10,7 @@ package struct WatchEvent: Hashable, Sendable {
         case error = "ERROR"
     }
     package var type: Kind
-    /// The object (for `deleted` its last state, with the version of the deletion), or a `Status`.
+    /// The object, or a `Status`. For `deleted`, the object's last state with the version of the deletion.
     package var object: Value
 
     package init(type: Kind, object: Value) {
@@ -23,7 +23,7 @@ package struct WatchEvent: Hashable, Sendable {
 package final class WatchStream: Sendable {
     private let events: Mailbox<WatchEvent>
     private let onStop: @Sendable () -> Void
-    /// A level-based reader needs a bookmark only for its next watch, so only the last is kept.
+    /// A level-based reader uses a bookmark only to start its next watch, so the stream keeps only the last bookmark.
     private let reader: Confined<(isLevelBased: Bool, heldBookmark: WatchEvent?)>
 
     private let connection: Confined<(@Sendable () -> Bool)?>
@@ -36,7 +36,7 @@ package final class WatchStream: Sendable {
         connection = Confined(simulation, nil)
     }
 
-    /// Ends the stream instead of delivering an event, once `isConnected` returns false.
+    /// Once `isConnected` returns false, the stream ends instead of delivering the next event.
     package func depend(on isConnected: @escaping @Sendable () -> Bool) {
         connection.value = isConnected
     }
@@ -50,13 +50,13 @@ package final class WatchStream: Sendable {
     /// The next event, or nil when the server has ended the watch.
     package func next() async throws(CancellationError) -> WatchEvent? { try await events.next() }
 
-    /// The next event if it is there already.
+    /// Returns the next event without waiting; nil if there is none yet.
     package func nextNow() -> WatchEvent? { events.nextNow() }
 
     /// How many events the watcher has not read yet.
     package var backlog: Int { events.count }
 
-    /// For the server: one more event.
+    /// Adds an event to the stream, for the watcher to read.
     package func send(_ event: WatchEvent) {
         if connection.value?() == false { return end() }
         let isHeld = event.type == .bookmark && isLevelBased
@@ -64,13 +64,13 @@ package final class WatchStream: Sendable {
         if !isHeld { events.send(event) }
     }
 
-    /// For the server: ends the stream.
+    /// Ends the stream from the server's side. A watcher calls `stop` instead.
     package func end() {
         if let bookmark = reader.value.heldBookmark.take() { events.send(bookmark) }
         events.finish()
     }
 
-    /// For the watcher: stops the watch.
+    /// Ends the stream, and calls `onStop` so that the server stops the watch.
     package func stop() {
         end()
         onStop()
@@ -78,7 +78,7 @@ package final class WatchStream: Sendable {
 }
 
 extension WatchEvent {
-    /// The event as the cause of what its receiver does.
+    /// This event as a `Cause`, to which the receiver's actions are attributed.
     package var cause: Cause {
         .event(
             type: type.rawValue, resourceVersion: object["metadata"]["resourceVersion"].string ?? ""

@@ -48,7 +48,8 @@ package struct APIResource: Hashable, Sendable {
         package var name: String
         /// The kind of the request and response bodies: `policy/v1, Kind=Eviction`.
         package var kind: GroupVersionKind
-        /// Whether discovery names the kind's group, which it does only where it differs.
+        /// Whether discovery lists the API group of `kind`. That group is listed only if it is not the resource's
+        /// group.
         package var hasOwnGroup: Bool
         package var verbs: [String]
 

@@ -1,13 +1,13 @@
 import Encoding
 
-/// Checks whether an object is already in canonical form, so that `ObjectDecoder` can skip it.
-/// Nearly all objects that components send are.
+/// Checks whether an object is already in canonical form, so that `ObjectDecoder` can skip it. Nearly all objects that
+/// components send are canonical.
 ///
-/// The check may fail for a canonical object (a time with an unusual day), but never passes one
-/// that is not canonical. `ObjectDecoder` handles every object that fails.
+/// The check may fail for a canonical object, such as one with an unusual day in a timestamp. The check never passes a
+/// non-canonical object. `ObjectDecoder` handles every object that fails.
 ///
-/// Subtrees shared in memory with a known canonical object are skipped. After a change to one
-/// field, that is nearly the whole object.
+/// Subtrees shared in memory with a known canonical object are skipped. If only one field has changed, the check skips
+/// nearly the whole object.
 struct CanonicalCheck {
     let schema: Schema
     let fillsZeros: Bool

@@ -1,9 +1,9 @@
 import Synchronization
 
-/// A compact form of a type for `CanonicalCheck`: an array of fields, type references resolved.
+/// A compact form of a type for `CanonicalCheck`: an array of fields whose type references are resolved.
 ///
-/// `TypeSchema` describes a field in full; reading a pod looks at some three hundred fields and
-/// needs only these three facts of each.
+/// `TypeSchema` describes each field in full. Checking a pod visits about three hundred fields, and needs only the
+/// name, the zero rule and the type of each.
 final class CanonicalForm: Sendable {
     struct Field: Sendable {
         let name: String
@@ -54,7 +54,7 @@ indirect enum FieldForm: Sendable {
     }
 }
 
-/// A type by name, looked up once. Types may contain themselves, as JSONSchemaProps does.
+/// A reference to a type by name, which is resolved once. Types may contain themselves, as JSONSchemaProps does.
 final class FormReference: Sendable {
     private let name: String
     private let found = AtomicLazyReference<CanonicalForm>()

@@ -1,7 +1,7 @@
 /// A received object in canonical form, with its strict decoding errors.
 package struct DecodedObject: Sendable {
     package var value: Value
-    /// `unknown field "spec.foo"`, `duplicate field "spec.x"`, in the order of the text.
+    /// Errors such as `unknown field "spec.foo"` and `duplicate field "spec.x"`, in the order of the text.
     package var strictErrors: [String]
 
     package init(value: Value, strictErrors: [String] = []) {
@@ -11,7 +11,7 @@ package struct DecodedObject: Sendable {
 
     /// The error for a request with `fieldValidation=Strict`; nil if there are no strict errors.
     ///
-    /// `expected` is the kind of the resource; the object's own is usually the same.
+    /// `expected` is the kind of the resource; usually it equals the object's own kind.
     package func strictFailure(_ kind: GroupVersionKind, expected: String? = nil) -> Status? {
         if strictErrors.isEmpty { return nil }
         let text = "strict decoding error: " + strictErrors.joined(separator: ", ")
@@ -29,7 +29,7 @@ package struct DecodedObject: Sendable {
 }
 
 extension Schema {
-    /// The metadata of an object whose kind has no type, in canonical form.
+    /// Returns an object's metadata in canonical form. Use this for kinds that have no type in the schema.
     ///
     /// - Throws: A 400 that names the first value of a wrong type.
     package func decodeMetadata(
@@ -56,7 +56,7 @@ extension Schema {
     /// Decodes a value that has a type but is not a resource, such as the options of a request.
     /// `fillsZeros` works as in `decode`.
     ///
-    /// - Throws: 500, as upstream does, with the first value of a wrong type.
+    /// - Throws: A 500 error (as upstream does) that names the first value with a wrong type.
     package func decodeOptions(
         _ value: Value, as typeName: String, fillsZeros: Bool = false
     ) throws(Status) -> Value {
@@ -69,12 +69,11 @@ extension Schema {
 
     /// Brings an object into canonical form; an object whose kind has no type is left unchanged.
     ///
-    /// `duplicates` are the paths that `JSONParser.document` found. With `fillsZeros` the fields
-    /// that upstream always writes are added (`"resources": {}`), as for objects to be stored.
-    /// `known` is the canonical object that `value` was derived from; subtrees they share in memory
-    /// are not checked. With `keepsEmptyLists` a list that is always written stays as given until
-    /// it is stored, so that its sender becomes its field manager. `isTree` means that upstream
-    /// also converts a tree here instead of parsing text, which gives different error messages.
+    /// `duplicates` are the paths that `JSONParser.document` found. `fillsZeros` adds the fields that upstream always
+    /// writes (`"resources": {}`), as in stored objects. `known` is the canonical object that `value` was derived from.
+    /// Subtrees that the two share in memory are not checked. `keepsEmptyLists` leaves an always-written list unchanged
+    /// until the object is stored, so that the client becomes the list's field manager. Set `isTree` where upstream
+    /// converts a tree instead of parsing text, because the error messages differ.
     ///
     /// - Throws: A 400 that names the first value of a wrong type.
     package func decode(

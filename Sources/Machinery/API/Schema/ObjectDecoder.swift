@@ -2,9 +2,9 @@ import Encoding
 
 /// Brings a received object into the canonical form in which the API server stores and writes it.
 ///
-/// That form has the fields in their type's order, the members of maps sorted, no nulls, no unknown
-/// fields, and scalars in canonical text. An object that is already canonical, like nearly all that
-/// components send, is returned without a copy.
+/// In that form, fields are in their type's order, map members are sorted, and scalars have their canonical text. There
+/// are no nulls or unknown fields. An object that is already canonical is returned without a copy. Nearly all objects
+/// that components send are canonical.
 struct ObjectDecoder {
     private let schema: Schema
     private let fillsZeros: Bool
@@ -93,8 +93,8 @@ struct ObjectDecoder {
         return members.map { Object(uniqueMembers: $0) }?.sorted ?? object.sorted
     }
 
-    /// Decodes a JSON schema or its alternative. Go's types have custom decoders here, which do not
-    /// report unknown fields.
+    /// Decodes a field that holds either a JSON schema or another value. Go uses custom decoders for such fields, and
+    /// those decoders do not report unknown fields.
     private mutating func canonical(
         _ value: Value, as message: FieldSchema.Message
     ) throws(TypeMismatch) -> Value? {
@@ -131,7 +131,7 @@ struct ObjectDecoder {
         return members.map { Object(uniqueMembers: $0) }
     }
 
-    /// Whether all members are known and in the type's order, with nothing to drop or add.
+    /// Whether the object has only known members, in the order of the type's fields, and none must be dropped or added.
     private func isInOrder(_ object: Object, _ type: TypeSchema) -> Bool {
         var cursor = 0
         var written = 0
@@ -216,7 +216,7 @@ struct ObjectDecoder {
         return switch field.zero {
         case .kept: value.isNull
         case .omitted: value.isNull || Self.isZero(value, field.type)
-        // An empty list becomes null, because Go cannot distinguish the two after storage.
+        // An empty list becomes null, because Go cannot tell an empty list from null after storage.
         case .written:
             Self.isNullable(field.type) ? value == [] && !keepsEmptyLists : value.isNull
         case .writtenAsNull: false
@@ -257,7 +257,7 @@ struct ObjectDecoder {
         }
     }
 
-    /// What is written for a field that was not given, if anything is.
+    /// The value that is written for an omitted field; nil if nothing is written.
     private func zero(of field: FieldSchema) -> Value? {
         switch field.zero {
         case .written: zeroObject(of: field.type)

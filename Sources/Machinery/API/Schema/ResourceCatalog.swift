@@ -3,7 +3,7 @@
 /// `shared` holds the built-in resources. The API server makes a catalog of its own by adding the
 /// resources that CustomResourceDefinitions define.
 package struct ResourceCatalog: Sendable {
-    /// An API group with its versions, the preferred one named.
+    /// An API group with its versions and its preferred version.
     package struct Group: Hashable, Sendable {
         /// Empty for the core group.
         package var name: String
@@ -37,7 +37,7 @@ package struct ResourceCatalog: Sendable {
         byResource[resource].map { resources[$0] }
     }
 
-    /// The resource whose objects are of this kind.
+    /// The resource that serves objects of this kind.
     package func resource(of kind: GroupVersionKind) -> APIResource? {
         byKind[kind].map { resources[$0] }
     }
@@ -108,9 +108,9 @@ package struct ResourceCatalog: Sendable {
 // MARK: - Reading ResourceData
 
 extension ResourceCatalog {
-    /// Reads lines of `= group preferred versions...`, `== version`, and resources:
-    /// `name singular n|c Kind hash verbs shortNames categories [group/version]`, `-` for nothing.
-    /// A subresource follows its resource.
+    /// Parses group lines (`= group preferred versions...`), version lines (`== version`) and resource lines (`name
+    /// singular n|c Kind hash verbs shortNames categories [group/version]`). A `-` marks an empty column. A
+    /// subresource's line follows the line of its resource.
     private init(text: String) {
         var groups: [Group] = []
         var resources: [APIResource] = []
@@ -163,7 +163,7 @@ extension ResourceCatalog {
 }
 
 extension ResourceCatalog {
-    /// The resource that kubectl would understand by `word`: `po`, `pod` or `pods`.
+    /// The resource that `word` refers to in kubectl, such as `po`, `pod` or `pods`.
     package func resource(called word: String) -> APIResource? {
         resources.first { resource in
             resource.name == word || resource.singularName == word

@@ -60,7 +60,7 @@ enum ScalarDecoder {
             )
         }
         guard let time = CivilTime(rfc3339: text) else { throw mismatch(text[...], "2006") }
-        // A time to the microsecond must come with all six digits.
+        // A microsecond timestamp must have all six fractional digits.
         let rest = text.dropFirst("2006-01-02T15:04:05".count)
         if fractionDigits > 0,
             rest.first != "." || rest.dropFirst().prefix(6).count(where: \.isNumber) < 6

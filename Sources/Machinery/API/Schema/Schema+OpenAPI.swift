@@ -1,11 +1,11 @@
 extension Schema {
-    /// The name of a type in documents of OpenAPI, and in the errors of kubectl's own validation.
+    /// The name of a type in OpenAPI documents and in kubectl's own validation errors.
     ///
     /// ```
     /// core/v1.Pod            io.k8s.api.core.v1.Pod
     /// meta/v1.Time           io.k8s.apimachinery.pkg.apis.meta.v1.Time
     /// ```
-    /// Source: the packages of Go that upstream's types live in.
+    /// Source: the Go packages that define upstream's types.
     package static func openAPIName(of name: String) -> String {
         // Some group names hold no slash: version.Info.
         guard let dot = name.lastIndex(of: ".") else { return name }

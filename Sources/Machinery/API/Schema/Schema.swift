@@ -1,6 +1,6 @@
 import Encoding
 
-/// Every type of the API: the one source for decoding, patches, protobuf and `explain`.
+/// All types of the API. Decoding, patches, protobuf and `explain` all use this schema.
 ///
 /// Types are named by the first label of their group: `core/v1.Pod`, `rbac/v1.Role`,
 /// `meta/v1.ObjectMeta`. A type is parsed when it is first asked for.
@@ -15,7 +15,7 @@ package struct Schema: SchemaLookup {
         })
 
     private var byName = NameTable<SchemaEntry>()
-    /// By the name of the kind. The group is the label that a type's name starts with: `core`, `rbac`.
+    /// The types by kind name. Here, a group is the first label of a type's name, such as `core` or `rbac`.
     private var byKind = NameTable<[(place: GroupVersion, entry: SchemaEntry)]>()
 
     /// A schema with only these types, for tests.
@@ -43,15 +43,15 @@ package struct Schema: SchemaLookup {
     /// The type with this unique name; nil if there is none.
     package func type(named name: String) -> TypeSchema? { entry(named: name)?.schema }
 
-    /// The type with this unique name and what is derived from it.
+    /// The entry of the type with this unique name. An entry also holds data derived from the type.
     func entry(named name: String) -> SchemaEntry? { byName[name] }
 
     /// The type of objects of this kind; nil for custom resources.
     ///
-    /// `Status`, `DeleteOptions` and other kinds of the machinery exist in every group.
+    /// `Status`, `DeleteOptions` and the other apimachinery kinds exist in every group.
     package func type(of kind: GroupVersionKind) -> TypeSchema? { entry(of: kind)?.schema }
 
-    /// The type of objects of this kind and what is derived from it.
+    /// The entry of the type for this kind. An entry also holds data derived from the type.
     func entry(of kind: GroupVersionKind) -> SchemaEntry? {
         guard kind.group.isEmpty || Self.isBuiltIn(kind.group) else { return nil }
         let label =
@@ -68,7 +68,7 @@ package struct Schema: SchemaLookup {
         "APIVersions", "PartialObjectMetadata", "PartialObjectMetadataList",
     ]
 
-    /// `apps.example.com` has the first label of `apps`, but is a group of its own.
+    /// Whether `group` is built in. `apps.example.com` is not, although its first label is `apps`.
     private static func isBuiltIn(_ group: String) -> Bool {
         !group.utf8.contains(UInt8(ascii: ".")) || group.hasSuffix(".k8s.io")
     }

@@ -16,6 +16,6 @@ final class SchemaEntry: Sendable {
 
     var schema: TypeSchema { canonicalForm.schema }
 
-    /// What `CanonicalCheck` knows of the type.
+    /// The compact form of the type that `CanonicalCheck` uses.
     var canonicalForm: CanonicalForm { form.load() ?? form.storeIfNil(CanonicalForm(of: read())) }
 }

@@ -8,15 +8,15 @@ import Encoding
 ///  restartPolicy 3 string omit enum:Always|Never|OnFailure
 /// ```
 ///
-/// A line at the margin names a type (`whole`: server-side apply replaces it as a whole). A field line
-/// holds name, protobuf path or `-`, type (`[]T` a list, `{}T` a map, a bare name a type of the same
-/// group; `schemaOrArray` and `any` are `FieldSchema.Message`s), then `!` required,
-/// `atomic`/`set`/`map:keys` the kind of list, `patch:strategy:key`, `whole` or `parts` how server-side
-/// apply merges it, `omit`/`zero`/`null`/`keep` the rule for zero values, `enum:values`, `default:json`.
+/// An unindented line names a type, with `whole` if server-side apply replaces the type as a whole. A field line has a
+/// name, a protobuf path or `-`, a type and options. The type `[]T` is a list, `{}T` is a map, and a bare name is a
+/// type of the same group. `schemaOrArray` and `any` are `FieldSchema.Message`s. The options are `!` (required),
+/// `atomic`/`set`/`map:keys` (kind of list), `patch:strategy:key`, `whole`/`parts` (how server-side apply merges the
+/// field), `omit`/`zero`/`null`/`keep` (rule for zero values), `enum:values` and `default:json`.
 struct SchemaText {
     private let group: String
 
-    /// The types in `text`; only their names are read now.
+    /// Returns the types in `text`. Only their names are parsed at this point.
     static func entries(group: String, text: String) -> [SchemaEntry] {
         let reader = SchemaText(group: group)
         let bytes = Array(text.utf8)

@@ -7,7 +7,7 @@ struct StrictErrors {
     /// `unknown field "spec.x"`, `duplicate field "spec.y"`.
     let texts: [String]
 
-    /// From the paths of unknown fields and of fields given twice: `spec.containers[0].x`.
+    /// Creates the errors from the paths of unknown and duplicate fields, such as `spec.containers[0].x`.
     init(unknown: [String], duplicates: [String], in object: Value) {
         if duplicates.isEmpty {
             texts = Self.once(unknown.map { "unknown field \"\($0)\"" })
@@ -34,7 +34,7 @@ struct StrictErrors {
         return texts.filter { seen.insert($0).inserted }
     }
 
-    /// A field's sort key: for each step of its path, the position among its siblings.
+    /// A field's sort key. For each step of the field's path, the key holds that step's position among its siblings.
     private static func place(of path: String, in object: Value) -> [Int] {
         var place: [Int] = []
         var value = object

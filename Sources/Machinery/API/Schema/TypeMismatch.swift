@@ -1,6 +1,6 @@
-/// A value of the wrong type in a request, in the words of Go's decoder.
+/// The error for a request value of the wrong type. The message matches that of Go's decoder.
 struct TypeMismatch: Error {
-    /// Names of members from the root to the value; items of lists and maps add nothing.
+    /// The member names from the root to the value. List indexes and map keys are not included.
     private var path: [String] = []
     private var structName: String?
     private let problem: Problem
@@ -29,7 +29,7 @@ struct TypeMismatch: Error {
         structName = structName ?? Self.shortName(type.name)
     }
 
-    /// `json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type
+    /// The message, such as `json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type
     /// int32`.
     var description: String {
         switch problem {
@@ -44,7 +44,7 @@ struct TypeMismatch: Error {
         }
     }
 
-    /// The message of the converter from a tree (not a text) to a Go value:
+    /// The message that upstream gives when it converts a tree (not text) to a Go value, such as
     /// `unrecognized type: int32`.
     ///
     /// Upstream: kubernetes apimachinery/pkg/runtime/converter.go.
@@ -65,7 +65,7 @@ struct TypeMismatch: Error {
         }
     }
 
-    /// What a tree holds, as Go names its type.
+    /// Go's name for the type of a value in a tree.
     private static func goKind(_ given: String) -> String {
         switch given {
         case "number": "int64"

@@ -2,8 +2,8 @@ import Encoding
 
 /// One type of the API: its fields in the order in which the API server writes them.
 ///
-/// Read by `SchemaText` from `SchemaData`, which `make generate` writes from facts read off a running
-/// API server.
+/// `SchemaText` parses the types from `SchemaData`. `make generate` derives that data from recordings of a running API
+/// server.
 package final class TypeSchema: Sendable {
     /// Unique among all types: `core/v1.PodSpec`, `meta/v1.ObjectMeta`.
     package let name: String
@@ -38,7 +38,7 @@ package final class TypeSchema: Sendable {
     /// The position of `name` among the fields, for writing them in upstream's order.
     package func position(of name: String) -> Int? { positions[name] }
 
-    /// Searches only the fields from `start` on, which is faster if `name` is one of the next.
+    /// Searches only the fields at or after `start`, which is faster if `name` comes soon after `start`.
     func position(of name: String, from start: Int) -> Int? {
         names.withUnsafeBufferPointer { names in
             name.position(in: start..<names.count) { names[$0] }
@@ -48,16 +48,16 @@ package final class TypeSchema: Sendable {
 
 /// One field of a type, and how lists and patches treat it.
 ///
-/// A class, because decoding passes a field along for each member, and a struct would be copied.
+/// This is a class because the decoder passes a field for each member, and a struct would be copied each time.
 package final class FieldSchema: Sendable {
     package let name: String
     package let type: FieldType
-    /// The path of protobuf field numbers, outermost first as in `schema.txt` (`1/3`: field 3 of
-    /// the message in field 1 is `[1, 3]`); empty if the field has none.
+    /// The protobuf field numbers from the outermost message inward; empty if the field has none. For example, `1/3` in
+    /// `schema.txt` (field 3 of the message in field 1) becomes `[1, 3]`.
     package let protobufPath: [Int]
     package let isRequired: Bool
     package let list: ListKind?
-    /// The rule for strategic merge patch; nil replaces the field as a whole.
+    /// The rule for strategic merge patch; if it is nil, a patch replaces the field as a whole.
     package let patch: PatchRule?
     package let allowed: [String]
     /// What the API server fills in when the field is missing.
@@ -91,29 +91,29 @@ package final class FieldSchema: Sendable {
         self.allowed = allowed
     }
 
-    /// The protobuf message of a field that may hold any value in JSON.
+    /// The protobuf message of a field whose JSON form may be any value.
     package enum Message: String, Hashable, Sendable {
         /// `JSONSchemaPropsOrArray`: one schema for all items of a list, or one per item.
         case schemaOrArray
-        /// `JSONSchemaPropsOrBool`: the schema of additional members, or whether they are allowed.
+        /// `JSONSchemaPropsOrBool`: either the schema of additional members, or a Boolean that allows or forbids them.
         case schemaOrBool
         /// A message without fields; only its presence matters.
         case empty = "any"
     }
 
-    /// Whether a zero value (`""`, `0`, `false`, `{}`, no time) is written. Upstream this depends
-    /// on Go's `omitempty` and pointers.
+    /// Whether a zero value (`""`, `0`, `false`, `{}`, no time) is written. In upstream, this depends on Go's
+    /// `omitempty` and on whether the field is a pointer.
     package enum ZeroRule: Hashable, Sendable {
-        /// A pointer: written if and only if it was given.
+        /// The field is a pointer, and is written only if it was given.
         case kept
-        /// Not written, whether given or not.
+        /// A zero value is never written, even if the client sent it.
         case omitted
-        /// Always written, even if not given. An empty time or list is written as null.
+        /// The field is always written, even if the client omitted it. An empty time or list is written as null.
         case written
-        /// A pointer that is always written: as null if it was not given.
+        /// The field is a pointer that is always written. If it was not given, it is written as null.
         case writtenAsNull
 
-        /// Whether the field is always present, whatever a client sends.
+        /// Whether the field is always present, even if a client omits it.
         package var isWritten: Bool { self == .written || self == .writtenAsNull }
     }
 
@@ -131,7 +131,7 @@ package final class FieldSchema: Sendable {
         /// The key by which list items are told apart; nil for lists of scalars and for objects.
         package var mergeKey: String?
 
-        /// Whether an object is not merged with what was there: `patch(replace)`.
+        /// Whether an object replaces the existing one instead of being merged: `patch(replace)`.
         package var replaces: Bool { !merges && !retainsKeys }
 
         package init(merges: Bool, retainsKeys: Bool, mergeKey: String?) {

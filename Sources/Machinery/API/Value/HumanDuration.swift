@@ -4,7 +4,7 @@ package import Simulation
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/duration/duration.go HumanDuration.
 package enum HumanDuration {
-    /// Two seconds of deviation between clocks are tolerated; beyond that the time is `<invalid>`.
+    /// Formats a duration. Tolerates a clock skew of under two seconds; a larger skew gives `<invalid>`.
     package static func text(_ duration: Duration) -> String {
         let seconds = Int(duration.nanoseconds / 1_000_000_000)
         if seconds < -1 { return "<invalid>" }
@@ -22,7 +22,7 @@ package enum HumanDuration {
         return "\(days / 365)y"
     }
 
-    /// The time from `timestamp` (RFC 3339) to `now`; `<unknown>` for none or an unreadable one.
+    /// The time from `timestamp` (RFC 3339) to `now`; `<unknown>` if the timestamp is missing or invalid.
     package static func since(_ timestamp: String?, _ now: SimulatedInstant) -> String {
         guard let timestamp, let time = CivilTime(rfc3339: timestamp) else { return "<unknown>" }
         return text(time.instant.duration(to: now))

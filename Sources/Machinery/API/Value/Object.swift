@@ -8,14 +8,14 @@ import Encoding
 package struct Object: Sendable {
     package typealias Member = (name: String, value: Value)
 
-    /// An array: half of all objects have under six members, so a linear search beats hashing.
+    /// Stored as an array, because half of all objects have under six members and a linear search beats hashing.
     private(set) var members: [Member]
     /// Set if there are many members and they are sorted, as in a large ConfigMap. Lookups then use binary search.
     private var isSorted = false
 
     package init() { members = [] }
 
-    /// Keeps this order. For a duplicate name, the later value wins and takes the first position.
+    /// Keeps the order of `members`. If a name repeats, the last value is stored at the name's first position.
     package init(_ members: [(String, Value)]) {
         self.members = []
         self.members.reserveCapacity(members.count)
@@ -41,7 +41,7 @@ package struct Object: Sendable {
         noteOrder()
     }
 
-    /// For members whose names are known to be unique, as after a parser has checked them.
+    /// Creates an object from members whose names are known to be unique, for example because a parser checked them.
     package init(uniqueMembers: [Member]) {
         members = uniqueMembers
         noteOrder()
@@ -65,7 +65,7 @@ package struct Object: Sendable {
     package subscript(name: String) -> Value? {
         get { position(of: name).map { members[$0].value } }
         set { put(newValue, name, at: position(of: name)) }
-        // Modify in place. With a copy, a change inside the member would copy its whole path.
+        // Modify in place. Otherwise a change inside the member would copy everything on the path to that change.
         _modify {
             let index = position(of: name)
             var value = index.map { exchange(&members[$0].value, with: .null) }
@@ -74,7 +74,7 @@ package struct Object: Sendable {
         }
     }
 
-    /// Replaces or removes the member at `index`, or appends one if there is none.
+    /// Replaces or removes the member at `index`. If `index` is nil, appends a member.
     private mutating func put(_ value: Value?, _ name: String, at index: Int?) {
         guard let value else {
             if let index { members.remove(at: index) }
@@ -109,12 +109,12 @@ package struct Object: Sendable {
     /// Up to this many members, lookups use a linear search.
     static let few = 32
 
-    /// The same members, for a caller that looks up many of them: sorted, if they are many.
+    /// A copy for a caller that does many lookups. If there are many members, they are sorted.
     package var searchable: Object {
         count <= Self.few || isSorted ? self : Object(uniqueMembers: sorted.members)
     }
 
-    /// The members whose names pass `isKept`; no copy if all do.
+    /// The members whose names pass `isKept`. Makes no copy if all members pass.
     package func keeping(_ isKept: (String) -> Bool) -> Object {
         guard let first = members.indices.first(where: { !isKept(members[$0].name) }) else {
             return self
@@ -139,8 +139,8 @@ extension Object: RandomAccessCollection {
     package var startIndex: Int { 0 }
     package var endIndex: Int { members.count }
     package subscript(position: Int) -> Member { members[position] }
-    /// Iterates over the array of members directly: the default iterator would call the subscript
-    /// for each member, which other modules cannot inline.
+    /// Iterates over the array of members directly: the default iterator would call the subscript for each member, and
+    /// other modules cannot inline that call.
     package func makeIterator() -> IndexingIterator<[Member]> { members.makeIterator() }
 }
 
@@ -164,10 +164,10 @@ extension Object: Hashable {
         return true
     }
 
-    /// Whether both are one tree in memory, as the unchanged parts of a changed object are.
+    /// Whether both objects share their memory, as the unchanged parts of a modified object do.
     func sharesMembers(with other: Object) -> Bool { members.sharesStorage(with: other.members) }
 
-    /// Like `self[name]`, but tries `position` first, where a similar object has the member.
+    /// Like `self[name]`, but first tries `position`, which is the member's position in a similar object.
     func member(_ name: String, near position: Int) -> Value? {
         if position < members.count, members[position].name.hasSameBytes(as: name) {
             return members[position].value
@@ -185,7 +185,7 @@ extension Object: Hashable {
 }
 
 extension Array {
-    /// Whether both are the same items in memory.
+    /// Whether both arrays share their storage.
     func sharesStorage(with other: [Element]) -> Bool {
         withUnsafeBufferPointer { own in
             other.withUnsafeBufferPointer {

@@ -2,8 +2,8 @@ import Encoding
 
 /// Sets and removes many members of an object, each in constant time.
 ///
-/// The result is the same as with `Object`'s subscript, which walks an unsorted object for each
-/// change. A patch of a ConfigMap can have tens of thousands of changes.
+/// The result is the same as with `Object`'s subscript, but that subscript searches an unsorted object linearly for
+/// each change. A patch of a ConfigMap can have tens of thousands of changes.
 package struct ObjectEditor {
     /// The object itself, if few changes are expected; otherwise nil.
     private var direct: Object?
@@ -11,7 +11,7 @@ package struct ObjectEditor {
     private var members: [Object.Member?] = []
     private var positions = NameTable<Int>()
 
-    /// `changes` is about how many members will be set or removed.
+    /// `changes` is the approximate number of members that will be set or removed.
     package init(_ object: Object, changes: Int) {
         if changes <= Object.few {
             direct = object

@@ -1,6 +1,6 @@
 import Encoding
 
-/// What templates, jq filters and database queries need of a value.
+/// Helpers for templates, jq filters and database queries.
 extension Value {
     /// A whole or fractional number as a `Double`.
     package var real: Double? {
@@ -30,7 +30,7 @@ extension Value {
     /// The strings in the member `name`.
     package func texts(_ name: String) -> [String] { list(name).compactMap(\.string) }
 
-    /// The member `name` as text, also if it is a number; empty if it is missing.
+    /// The member `name` as text. A number is converted, and a missing member gives an empty string.
     package func text(_ name: String) -> String {
         self[name].flatMap { $0.isNull ? nil : GoText.plain($0) } ?? ""
     }

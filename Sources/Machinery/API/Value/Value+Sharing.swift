@@ -1,14 +1,14 @@
 import Encoding
 
 extension Value {
-    /// The same value, using the memory of `model` for each part that `model` has at the same place.
+    /// Returns an equal value that shares memory with `model` wherever the two have equal parts at the same path.
     ///
     /// ```
     ///   web-1 ─▶ metadata ─▶ name                web-2 ─▶ metadata ─▶ name
     ///      │         └─────▶ labels ◀──────────────┼──────────┘
     ///      └───────────────▶ spec ◀────────────────┘
     /// ```
-    /// Below `depth` levels only whole parts are shared, which bounds the cost for deep trees.
+    /// A subtree deeper than `depth` levels is shared as a whole or not at all. This limits the cost for deep trees.
     package func sharing(_ model: Value, depth: Int = 6) -> Value {
         differing(from: model, depth: depth) ?? model
     }
@@ -38,7 +38,7 @@ extension Value {
         }
     }
 
-    /// Whether both are written as the same bytes; `==` ignores the order of members.
+    /// Whether both values serialize to the same bytes. In contrast, `==` ignores the order of members.
     private func isWritten(like other: Value) -> Bool {
         if isIdentical(to: other) { return true }
         switch (self, other) {

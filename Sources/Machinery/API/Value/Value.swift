@@ -62,7 +62,7 @@ extension Value {
         left.isIdentical(to: right) || left.hasEqualParts(as: right)
     }
 
-    /// Compares what `isIdentical` does not: fractions, items and members.
+    /// Compares the cases that `isIdentical` does not decide: doubles, list items and object members.
     @inline(never)
     private func hasEqualParts(as other: Value) -> Bool {
         switch (self, other) {
@@ -97,12 +97,12 @@ extension Value {
         }
     }
 
-    /// The first item of a list whose member `key` is `text`, as a condition is found by its type.
+    /// The first list item whose member `key` equals `text`, such as the condition with a given type.
     package func item(where key: String, is text: String) -> Value? {
         array?.first { $0[key].string?.hasSameBytes(as: text) == true }
     }
 
-    /// The members of an object whose values are strings, as labels and annotations are.
+    /// The object's string-valued members as a dictionary, as for labels and annotations.
     package var stringMap: [String: String]? {
         guard let object else { return nil }
         var map = [String: String](minimumCapacity: object.count)
@@ -121,7 +121,7 @@ extension Value {
 }
 
 extension Value? {
-    /// Reading and building through missing members: `value["spec"]["nodeName"]`.
+    /// Allows reading and assigning even if intermediate members are missing: `value["spec"]["nodeName"]`.
     package subscript(name: String) -> Value? {
         get { if case .some(let value) = self { value[name] } else { nil } }
         set {
@@ -144,8 +144,8 @@ extension Value? {
     package var stringMap: [String: String]? { self?.stringMap }
 }
 
-// There is no nil literal, because `empty ? nil : value` would then silently mean a null member,
-// not a missing one.
+// There is no nil literal, because it would make `empty ? nil : value` silently produce a null member instead of
+// omitting the member.
 extension Value: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral,
     ExpressibleByBooleanLiteral, ExpressibleByArrayLiteral, ExpressibleByDictionaryLiteral,
     ExpressibleByFloatLiteral

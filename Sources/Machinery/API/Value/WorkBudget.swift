@@ -7,7 +7,7 @@ package struct WorkBudget {
         package let description: String
     }
 
-    /// The largest text or value. Unit: bytes; a node of a tree counts as `nodeBytes`.
+    /// The maximum size of a text or value, in bytes. Each node of a tree counts as `nodeBytes`.
     package static let valueBytes = 64 << 20
     private static let nodeBytes = 16
     private static let stepBytes = 1024
@@ -32,7 +32,7 @@ package struct WorkBudget {
     /// Ends the innermost step.
     package mutating func leave() { depth -= 1 }
 
-    /// Counts `times` pieces of `bytes` each. Order: before they are allocated.
+    /// Charges the budget for `times` pieces of `bytes` each. Call this before allocating the pieces.
     package mutating func charge(bytes: Int, times: Int = 1) throws(Exceeded) {
         guard times <= Self.valueBytes / max(bytes, 1) else { throw Self.tooLarge }
         left -= bytes * max(times, 0)

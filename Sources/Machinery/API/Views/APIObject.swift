@@ -6,8 +6,8 @@
 ///     package init(_ value: Value) { self.value = value }
 /// }
 /// ```
-/// `make generate` writes the accessors of the fields that `Scripts/generate/schema/views.txt` lists.
-/// Fields that the view does not name survive, because the tree keeps them.
+/// `make generate` writes the accessors of the fields that `Scripts/generate/schema/views.txt` lists. The tree also
+/// preserves the fields that have no accessor.
 package protocol ValueView: Hashable, Sendable {
     var value: Value { get set }
     init(_ value: Value)
@@ -19,7 +19,7 @@ package protocol APIObject: ValueView {
     static var resource: GroupVersionResource { get }
     static var kind: String { get }
     static var isNamespaced: Bool { get }
-    /// Whether the change from `old` is only a heartbeat, which shows that the writer is alive.
+    /// Whether the change from `old` is only a heartbeat: a write made just to show that the writer is alive.
     func isHeartbeat(after old: Self) -> Bool
 }
 
@@ -68,12 +68,12 @@ extension ValueView {
         get { value[name].bool }
         set { value[name] = newValue.map(Value.bool) }
     }
-    /// A string that is empty when absent.
+    /// A string member. If the member is absent, reading it returns `fallback`.
     package subscript(name: String, default fallback: String) -> String {
         get { value[name].string ?? fallback }
         set { value[name] = newValue == fallback ? nil : .string(newValue) }
     }
-    /// A string map, such as labels. An empty map is stored as no member.
+    /// A string map, such as labels. Assigning an empty map removes the member.
     package subscript(name: String) -> [String: String] {
         get { value[name].stringMap ?? [:] }
         set { value[name] = newValue.isEmpty ? nil : Value(stringMap: newValue) }

@@ -1,4 +1,4 @@
-/// Puts a pod on a node: what the scheduler posts.
+/// The object that the scheduler posts to assign a pod to a node.
 package struct Binding: APIObject {
     package static let resource = GroupVersionResource(
         group: "", version: "v1", resource: "bindings")

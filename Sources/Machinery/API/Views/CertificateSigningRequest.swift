@@ -14,9 +14,9 @@ package struct CertificateSigningRequest: APIObject {
     package var usages: [String] { value["spec"]["usages"].array?.compactMap(\.string) ?? [] }
     package var username: String { value["spec"]["username"].string ?? "" }
     package var groups: [String] { value["spec"]["groups"].array?.compactMap(\.string) ?? [] }
-    /// Unit: seconds; nil for the signer's choice.
+    /// The requested lifetime in seconds; nil lets the signer choose.
     package var expirationSeconds: Int? { value["spec"]["expirationSeconds"].int }
-    /// Base64 of PEM text; nil until it is signed.
+    /// The issued certificate as base64 of PEM text; nil until the request is signed.
     package var certificate: String? { value["status"]["certificate"].string }
 
     /// Whether a condition of this type is there and true.

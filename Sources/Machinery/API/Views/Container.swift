@@ -39,7 +39,7 @@ package struct Capabilities: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// The user and groups that a pod's containers run as, unless a container overrides them.
+/// The user and groups that a pod's containers run as. A container can override these settings.
 package struct PodSecurityContext: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

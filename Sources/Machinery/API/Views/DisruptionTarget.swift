@@ -2,8 +2,8 @@ package import Simulation
 
 /// The reason a pod is terminated, as recorded in its `DisruptionTarget` condition.
 ///
-/// The condition is written before the pod is deleted, so that observers know why it ended. A Job
-/// can then choose not to count it as a failure.
+/// The condition is written before the pod is deleted, so that observers know why the pod ended. A Job can then choose
+/// not to count the pod as failed.
 package enum Disruption: Sendable {
     case eviction
     /// Preempted by the scheduler with this name.
@@ -42,7 +42,7 @@ package enum Disruption: Sendable {
         return condition
     }
 
-    /// A status patch that adds the condition after the pod's existing ones.
+    /// A status patch that appends this condition to the pod's conditions.
     package func patch(of pod: Pod, at now: SimulatedInstant) -> Value {
         let present = pod.status.conditions.map(\.type).filter {
             $0 != PodCondition.disruptionTarget

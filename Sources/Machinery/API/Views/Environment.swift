@@ -4,7 +4,7 @@ package struct EnvVar: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// Where a variable's value comes from: exactly one is set.
+/// Where a variable's value comes from: exactly one field is set.
 package struct EnvVarSource: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -15,7 +15,7 @@ package struct EnvVarSource: ValueView {
     }
 }
 
-/// A field of the pod: `metadata.name`, `metadata.labels['app']`, `status.podIP`.
+/// A field of the pod, such as `metadata.name`, `metadata.labels['app']` or `status.podIP`.
 package struct ObjectFieldSelector: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

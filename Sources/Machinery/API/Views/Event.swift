@@ -21,7 +21,7 @@ package struct EventSeries: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// The same event as `events.k8s.io` serves it.
+/// An Event in the form that the group `events.k8s.io` serves.
 package struct EventsV1Event: APIObject {
     package static let resource = GroupVersionResource(
         group: "events.k8s.io", version: "v1", resource: "events")

@@ -1,4 +1,4 @@
-/// A port of the host that a pod wants; the address is `0.0.0.0` for all.
+/// A host port that a pod requests. The address `0.0.0.0` means all addresses.
 package struct HostPort: Hashable, Sendable {
     package var address: String
     package var transport: String

@@ -77,7 +77,7 @@ extension ValueView {
 }
 
 extension Array {
-    /// Replaces the first element that `isOld` selects, or appends. Nil removes the match.
+    /// Replaces the first element that `isOld` selects, or else appends `element`. A nil `element` removes the match.
     mutating func replace(_ element: Element?, where isOld: (Element) -> Bool) {
         guard let index = firstIndex(where: isOld) else {
             if let element { append(element) }

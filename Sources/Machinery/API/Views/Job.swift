@@ -21,13 +21,13 @@ package struct PodFailurePolicy: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// What to do about pods that fail in one way.
+/// The action to take when a pod fails in a particular way.
 package struct PodFailurePolicyRule: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
 }
 
-/// Exit codes of one container, or of any.
+/// The exit codes that a rule matches, for one named container or for any container.
 package struct PodFailurePolicyExitCodes: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -1,7 +1,7 @@
 /// Matches a node against a pod's node selector and node affinity.
 ///
-/// Upstream: kubernetes k8s.io/component-helpers/scheduling/corev1/nodeaffinity; shared by the
-/// scheduler and the DaemonSet controller there, too.
+/// Upstream: kubernetes k8s.io/component-helpers/scheduling/corev1/nodeaffinity. The scheduler and the DaemonSet
+/// controller share this code, as they do upstream.
 extension PodSpec {
     /// Whether the node has what `nodeSelector` and the required node affinity ask for.
     package func wants(_ node: Node) -> Bool {

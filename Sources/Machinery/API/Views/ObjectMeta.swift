@@ -11,9 +11,9 @@ package struct ObjectMeta: ValueView {
     }
     package var isBeingDeleted: Bool { deletionTimestamp != nil }
 
-    /// One of `labels`, without making a dictionary of all.
+    /// Returns one label, without building the `labels` dictionary.
     package func label(_ key: String) -> String? { value["labels"][key].string }
-    /// One of `annotations`, without making a dictionary of all.
+    /// Returns one annotation, without building the `annotations` dictionary.
     package func annotation(_ key: String) -> String? { value["annotations"][key].string }
 }
 

@@ -1,12 +1,12 @@
 /// Which volume a claim gets.
 ///
-/// Upstream: kubernetes k8s.io/component-helpers/storage/volume/pv_helpers.go, shared by the binder
-/// and the scheduler there, too.
+/// Upstream: kubernetes k8s.io/component-helpers/storage/volume/pv_helpers.go. The binder and the scheduler share this
+/// code, as they do upstream.
 extension PersistentVolumeClaim {
     /// The requested storage size.
     package var requested: Quantity { spec.resources.requests["storage"] ?? .zero }
 
-    /// The name of its class; empty for volumes without one.
+    /// The name of the claim's storage class; empty if the claim asks for a volume without a class.
     package var storageClassName: String {
         metadata.annotations["volume.beta.kubernetes.io/storage-class"]
             ?? spec.storageClassName ?? ""
@@ -29,8 +29,8 @@ extension PersistentVolumeClaim {
         ]
     }
 
-    /// The volume reserved for this claim, or else the smallest suitable free one. Ties go to the
-    /// fewest access modes, and then to the first name.
+    /// The volume reserved for this claim, or else the smallest suitable free one. Among volumes of equal size, the one
+    /// with the fewest access modes wins, and then the one whose name sorts first.
     ///
     /// With a `node`, only volumes that the node can reach are considered.
     package func choose(
@@ -52,7 +52,7 @@ extension PersistentVolumeClaim {
         return zip(free, free.map(\.rank)).min { $0.1 < $1.1 }?.0
     }
 
-    /// Why the claim cannot bind to the volume that it names; nil if it can.
+    /// Why the claim cannot bind to `volume`, which the claim names; nil if binding is possible.
     package func objection(to volume: PersistentVolume) -> String? {
         if volume.storage < requested { return "requested PV is too small" }
         if volume.storageClassName != storageClassName { return "storageClassName does not match" }

@@ -23,7 +23,7 @@ package struct PersistentVolume: APIObject {
     package var reclaimPolicy: String {
         value["spec"]["persistentVolumeReclaimPolicy"].string ?? "Retain"
     }
-    /// The claim in `claimRef`; without a `uid` the volume is only reserved for that name.
+    /// The claim that `claimRef` names. If the reference has no `uid`, the volume is reserved but not yet bound.
     package var claim: NamespacedName? {
         guard let reference = value["spec"]["claimRef"] else { return nil }
         return NamespacedName(
@@ -31,7 +31,7 @@ package struct PersistentVolume: APIObject {
     }
     package var claimUID: String { value["spec"]["claimRef"]["uid"].string ?? "" }
 
-    /// Whether pods on `node` can reach it.
+    /// Whether pods on `node` can reach the volume.
     package func isReachable(from node: Node) -> Bool {
         guard let required = value["spec"]["nodeAffinity"]["required"] else { return true }
         return NodeSelector(required).nodeSelectorTerms.contains { $0.matches(node) }

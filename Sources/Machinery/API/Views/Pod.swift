@@ -32,7 +32,7 @@ package struct HostAlias: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// What is added to, or with policy `None` replaces, the pod's `/etc/resolv.conf`.
+/// Settings that are added to the pod's `/etc/resolv.conf`. With the DNS policy `None`, they replace the file.
 package struct PodDNSConfig: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -44,13 +44,13 @@ package struct PodDNSConfigOption: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// A condition, besides the containers', that a pod needs to be Ready.
+/// A condition that must be true before a pod is Ready. The pod's containers must be ready as well.
 package struct PodReadinessGate: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
 }
 
-/// A scheduling gate. The scheduler ignores a pod that has any.
+/// A scheduling gate. The scheduler ignores a pod while the pod has a gate.
 package struct PodSchedulingGate: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -9,7 +9,7 @@ package struct PodDisruptionBudget: APIObject {
     package init(_ value: Value) { self.value = value }
 }
 
-/// Which pods, and how many of them must stay (or may go).
+/// The pods that a budget covers, and how many of them must be available or may be unavailable.
 package struct PodDisruptionBudgetSpec: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -1,4 +1,4 @@
-/// The state of a pod, as last reported by its kubelet or, before binding, the scheduler.
+/// The state of a pod, as last reported by its kubelet. Before the pod is bound, the scheduler reports the state.
 package struct PodStatus: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -42,7 +42,7 @@ package struct ContainerStatus: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// What a container is doing: exactly one of the three is set.
+/// The state of a container. Exactly one of `waiting`, `running` and `terminated` is set.
 package struct ContainerState: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

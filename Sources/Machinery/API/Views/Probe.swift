@@ -40,13 +40,13 @@ package struct SleepAction: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// What is run right after a container starts and right before it is stopped.
+/// The hooks that run right after a container starts and right before it is stopped.
 package struct Lifecycle: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
 }
 
-/// What a hook does: exactly one is set.
+/// What a hook does: exactly one field is set.
 package struct LifecycleHandler: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

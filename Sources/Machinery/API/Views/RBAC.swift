@@ -20,7 +20,7 @@ package struct ClusterRole: APIObject {
     package init(_ value: Value) { self.value = value }
 }
 
-/// The labels of the cluster roles whose rules are gathered into this one.
+/// Selects, by label, the ClusterRoles whose rules are aggregated into this ClusterRole.
 package struct AggregationRule: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

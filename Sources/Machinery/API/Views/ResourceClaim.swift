@@ -19,7 +19,7 @@ package struct ResourceClaim: APIObject {
         get { value["status"]["allocation"] }
         set { value["status"]["allocation"] = newValue }
     }
-    /// The pods that may use it.
+    /// The pods that may use the claim.
     package var reservedFor: [ResourceClaimConsumer] {
         get { (value["status"]["reservedFor"].array ?? []).map { ResourceClaimConsumer($0) } }
         set {
@@ -45,7 +45,7 @@ package struct ResourceClaimConsumer: ValueView {
     package var uid: String { value["uid"].string ?? "" }
 }
 
-/// One request of a claim: `exactly` one, or the `firstAvailable` of several.
+/// One device request of a claim. It has either `exactly`, or `firstAvailable` with several alternatives.
 package struct DeviceRequest: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -78,7 +78,7 @@ package struct DeviceRequest: ValueView {
     }
 }
 
-/// A kind of device that an administrator has given a name.
+/// A named category of devices that an administrator defines.
 package struct DeviceClass: APIObject {
     package static let resource = GroupVersionResource(
         group: "resource.k8s.io", version: "v1", resource: "deviceclasses")
@@ -96,7 +96,7 @@ package struct DeviceClass: APIObject {
 }
 
 extension Pod {
-    /// The claims that the pod uses; nil for one that is still to be made from its template.
+    /// The claims that the pod uses. `claim` is nil if it has not been created from its template yet.
     ///
     /// ```
     ///   resourceClaimName: shared                        ──▶ shared

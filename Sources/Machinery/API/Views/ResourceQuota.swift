@@ -1,4 +1,4 @@
-/// How much a namespace may hold.
+/// Limits the total resources that the objects in a namespace may use.
 package struct ResourceQuota: APIObject {
     package static let resource = GroupVersionResource(
         group: "", version: "v1", resource: "resourcequotas")
@@ -8,8 +8,8 @@ package struct ResourceQuota: APIObject {
     package var value: Value
     package init(_ value: Value) { self.value = value }
 
-    /// `spec.hard`: what it may hold.
+    /// The limits, from `spec.hard`.
     package var hard: ResourceAmounts { ResourceAmounts(value["spec"]["hard"]) }
-    /// `status.used`: what it holds.
+    /// The current usage, from `status.used`.
     package var used: ResourceAmounts { ResourceAmounts(value["status"]["used"]) }
 }

@@ -1,4 +1,4 @@
-/// Devices that a driver offers, on one node or for several.
+/// Devices that a driver offers to one node or to several nodes.
 package struct ResourceSlice: APIObject {
     package static let resource = GroupVersionResource(
         group: "resource.k8s.io", version: "v1", resource: "resourceslices")
@@ -10,11 +10,11 @@ package struct ResourceSlice: APIObject {
 
     package var driver: String { value["spec"]["driver"].string ?? "" }
     package var pool: String { value["spec"]["pool"]["name"].string ?? "" }
-    /// Slices of older generations of a pool do not count any more.
+    /// The generation of the slice's pool. Slices from older generations of the pool are ignored.
     package var generation: Int { value["spec"]["pool"]["generation"].int ?? 0 }
     package var devices: [Value] { value["spec"]["devices"].array ?? [] }
 
-    /// Where the devices can be used; nil for everywhere.
+    /// Where the devices can be used; nil if they can be used on every node.
     package var place: Place? {
         if let name = value["spec"]["nodeName"].string { return .node(name) }
         return value["spec"]["nodeSelector"].map { .selector($0) }

@@ -1,4 +1,4 @@
-/// What keeps pods away from a node unless they tolerate it.
+/// A mark on a node that repels pods unless they tolerate the mark.
 package struct Taint: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -10,7 +10,7 @@ package struct Taint: ValueView {
     }
 }
 
-/// What lets a pod onto a tainted node.
+/// Allows a pod to run on a node that has a matching taint.
 package struct Toleration: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -36,7 +36,7 @@ package struct Toleration: ValueView {
     }
 }
 
-/// Which nodes, and which neighbours, a pod needs or prefers.
+/// A pod's required or preferred placement, relative to nodes and to other pods.
 package struct Affinity: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -48,7 +48,7 @@ package struct NodeAffinity: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// Terms of which one must match.
+/// A list of terms, at least one of which must match.
 package struct NodeSelector: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -72,7 +72,7 @@ package struct PreferredSchedulingTerm: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// The pods that a pod must, or prefers to, run near.
+/// Selects the pods near which a pod must run, or prefers to run.
 package struct PodAffinity: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

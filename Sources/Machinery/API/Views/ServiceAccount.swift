@@ -9,7 +9,7 @@ package struct ServiceAccount: APIObject {
     package init(_ value: Value) { self.value = value }
 }
 
-/// A request for a token, and the result: subresource `token` of a service account.
+/// A request for a token, and its result. This is the `token` subresource of a service account.
 package struct TokenRequest: APIObject {
     package static let resource = GroupVersionResource(
         group: "authentication.k8s.io", version: "v1", resource: "serviceaccounts")

@@ -9,11 +9,11 @@ package struct StorageClass: APIObject {
     package init(_ value: Value) { self.value = value }
 
     package var provisioner: String { value["provisioner"].string ?? "" }
-    /// Whether a claim waits until a pod that uses it has a node.
+    /// Whether binding a claim is delayed until a node is chosen for a pod that uses the claim.
     package var waitsForConsumer: Bool {
         value["volumeBindingMode"].string == "WaitForFirstConsumer"
     }
-    /// Whether claims that name no class get this one.
+    /// Whether this is the default class for claims that specify no class.
     package var isDefault: Bool {
         metadata.annotations["storageclass.kubernetes.io/is-default-class"] == "true"
     }

@@ -3,7 +3,7 @@ package struct Volume: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
 
-    /// The claim behind the volume: the one it names, or the one that is made for `pod` alone.
+    /// The name of the volume's claim: the referenced claim, or the one generated for an ephemeral volume of `pod`.
     package func claimName(inPod pod: String) -> String? {
         value["ephemeral"] == nil ? persistentVolumeClaim?.claimName : "\(pod)-\(name)"
     }
@@ -47,7 +47,7 @@ package struct ConfigMapVolumeSource: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// Which key becomes which file.
+/// Maps a key to a file path.
 package struct KeyToPath: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -71,7 +71,7 @@ package struct ProjectedVolumeSource: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// One source of a projected volume: exactly one is set.
+/// One source of a projected volume: exactly one field is set.
 package struct VolumeProjection: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -63,6 +63,6 @@ extension PersistentVolume {
 extension PersistentVolumeClaim {
     /// The annotation in which the scheduler names the node of the claim's first pod.
     package static let selectedNode = "volume.kubernetes.io/selected-node"
-    /// The annotation in which the binder names the provisioner that is to create the volume.
+    /// The annotation in which the binder names the provisioner that should create the volume.
     package static let provisioner = "volume.kubernetes.io/storage-provisioner"
 }

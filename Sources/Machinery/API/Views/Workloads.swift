@@ -21,7 +21,7 @@ package struct ReplicaSetStatus: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// A replica set that is replaced, step by step, when its template changes.
+/// Manages ReplicaSets, and replaces their pods step by step when the template changes.
 package struct Deployment: APIObject {
     package static let resource = GroupVersionResource(
         group: "apps", version: "v1", resource: "deployments")

@@ -1,7 +1,7 @@
 /// Evaluates an expression tree.
 ///
-/// An error ends the evaluation, except in `&&` and `||`: there an error counts only if the other
-/// operand does not decide the result.
+/// An error ends the evaluation, except in `&&` and `||`: these operators ignore an error if the other operand decides
+/// the result.
 ///
 /// Source: CEL specification, "Evaluation".
 package struct Evaluator {

@@ -10,8 +10,8 @@ package struct Program: Sendable {
     let expression: Expression
     private let functions: FunctionTable
 
-    /// - Throws: All issues found in `source`. With `isChecked` false only the syntax is checked;
-    ///   wrong names and types then fail at run time.
+    /// - Throws: All issues found in `source`. If `isChecked` is false, only the syntax is checked. Wrong names and
+    ///   types then fail at run time.
     package init(
         _ source: String, variables: [String: CELType], functions: FunctionTable = .shared,
         isChecked: Bool = true

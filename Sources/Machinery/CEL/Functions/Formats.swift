@@ -56,7 +56,7 @@ private struct FormatValue: CELOpaque, Equatable {
         "datetime": { CivilTime(rfc3339: $0) != nil ? [] : ["invalid datetime"] },
     ]
 
-    /// A name prefix may end in a dash.
+    /// Prepares a name prefix for validation. Unlike a name, a prefix may end in a dash.
     private static func prefix(_ text: String) -> String {
         text.hasSuffix("-") ? text.dropLast() + "a" : text
     }

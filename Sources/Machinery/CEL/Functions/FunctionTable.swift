@@ -12,7 +12,7 @@ package struct Overload: Sendable {
     let body: Body
 }
 
-/// Every function by its name, members and operators included.
+/// The overloads of all functions, member functions and operators, keyed by name.
 package struct FunctionTable: Sendable {
     package private(set) var overloads: [String: [Overload]] = [:]
     /// Looks up the message types that an expression may construct.
@@ -38,7 +38,7 @@ package struct FunctionTable: Sendable {
 
     package init() {}
 
-    /// `add("size", [.string], .int) { … }`.
+    /// Adds a function, as in `add("size", [.string], .int) { … }`.
     package mutating func add(
         _ name: String, _ parameters: [CELType], _ result: CELType,
         _ body: @escaping Overload.Body

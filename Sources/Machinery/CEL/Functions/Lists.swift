@@ -106,7 +106,7 @@ extension FunctionTable {
 }
 
 extension CELValue {
-    /// The zero value from which a sum of such values starts.
+    /// The zero value of this value's type, which is the starting value of a sum.
     fileprivate var zero: CELValue {
         switch self {
         case .uint: .uint(0)

@@ -68,7 +68,7 @@ extension CELType {
 }
 
 extension CELValue {
-    /// An amount as JSON has it: `40Gi`.
+    /// Converts a JSON quantity, such as `40Gi`, to a CEL value.
     static func quantity(_ value: Value) -> CELValue? {
         Quantity(value).map { .opaque(QuantityValue(amount: $0)) }
     }

@@ -3,7 +3,7 @@ import Encoding
 
 /// String functions: the standard ones and those of cel-go's string library.
 ///
-/// Positions count characters (code points).
+/// Positions are measured in characters (code points).
 ///
 /// Source: CEL specification; cel-go ext/strings.go, version 2.
 extension FunctionTable {

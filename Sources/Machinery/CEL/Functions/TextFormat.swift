@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// `"%s has %d".format([name, count])`.
+/// Implements string formatting, as in `"%s has %d".format([name, count])`.
 ///
 /// Source: cel-go ext/formatting.go.
 enum TextFormat {
@@ -100,7 +100,7 @@ enum TextFormat {
             + "e\(exponent < 0 ? "-" : "+")" + power
     }
 
-    /// What `%s` shows of any value.
+    /// The text that `%s` prints for a value.
     static func text(of value: CELValue) -> String {
         switch value {
         case .null: return "null"

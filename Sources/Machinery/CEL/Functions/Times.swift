@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Arithmetic and parts of timestamps and durations.
+/// Functions that do arithmetic on timestamps and durations, or extract their parts.
 ///
 /// Source: CEL specification, "Timestamps and durations".
 extension FunctionTable {

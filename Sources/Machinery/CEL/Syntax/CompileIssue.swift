@@ -14,7 +14,7 @@ package struct CompileIssue: Error, Hashable, Sendable {
     ///
     /// The marker is aligned under the position; non-ASCII characters count as two columns.
     package func text(in source: String) -> String {
-        // There is nothing to show.
+        // An empty source has no line to show.
         if source.isEmpty { return "ERROR: <input>:1:0: \(message)" }
         var line = 1
         var column = 0

@@ -4,7 +4,7 @@
 indirect enum Expression: Sendable {
     case literal(CELValue, Place)
     case identifier(String, Place)
-    /// `operand.field`; with `isTest` it is `has(operand.field)`, with `isOptional` `operand.?field`.
+    /// `operand.field`. `isTest` makes it `has(operand.field)`, and `isOptional` makes it `operand.?field`.
     case select(Expression, field: String, isTest: Bool, isOptional: Bool, Place)
     case call(String, target: Expression?, [Expression], Place)
     case list([(item: Expression, isOptional: Bool)], Place)
@@ -25,7 +25,7 @@ indirect enum Expression: Sendable {
         }
     }
 
-    /// Whether the expression uses the variable `name`. A macro's variable of that name hides it.
+    /// Whether the expression uses the variable `name`. A macro variable with that name does not count.
     func mentions(_ name: String) -> Bool {
         switch self {
         case .literal: false
@@ -67,7 +67,7 @@ struct Comprehension: Sendable {
     }
     var kind: Kind
     var range: Expression
-    /// One name for items (or keys of a map); two for index and item, or key and value.
+    /// One variable holds the item or the map key. Two variables hold the index and item, or the key and value.
     var variables: [String]
     /// A filter for the items; nil selects all.
     var condition: Expression?

@@ -1,4 +1,4 @@
-/// Expands macros: calls that bind variables or test for presence, which functions cannot do.
+/// Expands macros. A macro looks like a call, but can bind variables or test for a field, which a function cannot do.
 ///
 /// Source: CEL specification, "Macros"; cel-go ext/comprehensions.go, ext/lists.go, cel/library.go (optionals).
 enum Macros {

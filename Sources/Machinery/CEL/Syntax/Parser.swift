@@ -8,7 +8,7 @@ struct Parser {
     private let functions: FunctionTable
     private var position = 0
     private var depth = 0
-    /// The nesting limit of cel-go, which also fits the stack.
+    /// cel-go's nesting limit. It is also low enough to prevent a stack overflow.
     private static let depthMax = 250
 
     static func parse(
@@ -17,7 +17,7 @@ struct Parser {
         var parser = Parser(tokens: try Lexer.tokens(of: source), functions: functions)
         let expression = try parser.expression()
         guard case .end = parser.token.kind else {
-            // One extra token gets a different error message than several.
+            // The error message depends on whether one token or several tokens are left over.
             guard case .end = parser.tokens[parser.position + 1].kind else {
                 throw parser.mismatch("<EOF>")
             }

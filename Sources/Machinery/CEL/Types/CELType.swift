@@ -36,7 +36,7 @@ package indirect enum CELType: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The name that `type(x)` shows.
+    /// The types, keyed by the name that `type(x)` shows.
     static let named: [String: CELType] = [
         "null_type": .null, "bool": .bool, "int": .int, "uint": .uint, "double": .double,
         "string": .string, "bytes": .bytes, "list": .list(.dyn), "map": .map(.dyn, .dyn),
@@ -59,13 +59,13 @@ package struct ObjectType: Hashable, Sendable, CustomStringConvertible {
     package let name: String
     private let lookup: @Sendable (_ name: String) -> Field?
 
-    /// `lookup` gets a field's own name, not escaped. Types are the same when their names are.
+    /// `lookup` receives the unescaped field name. Two types are equal if their names are equal.
     package init(name: String, lookup: @escaping @Sendable (_ name: String) -> Field?) {
         self.name = name
         self.lookup = lookup
     }
 
-    /// The field that an expression calls `escaped`.
+    /// The field whose escaped name is `escaped`.
     func field(_ escaped: String) -> Field? {
         lookup(escaped) ?? EscapedName.unescaped(escaped).flatMap(lookup)
     }

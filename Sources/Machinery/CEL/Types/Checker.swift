@@ -1,6 +1,6 @@
 /// Infers the type of an expression and reports type errors.
 ///
-/// Source: cel-go checker/checker.go, whose messages these are.
+/// Source: cel-go checker/checker.go. The error messages come from that file.
 struct Checker {
     private var scopes: [[String: CELType]]
     private let functions: FunctionTable

@@ -65,10 +65,10 @@ extension CostEstimate {
         }
     }
 
-    /// The maximum length of a string after `old` is replaced by `new` characters.
+    /// The maximum length of a string after each `old` is replaced by a text of `new` characters.
     private static func replaced(_ text: Double, _ old: Expression, by new: Double) -> Double {
         guard case .literal(let value, _) = old, value.size > 0 else {
-            // An empty `old` matches between all characters, and a variable may be empty.
+            // An empty `old` matches at every position. If `old` is not a literal, assume that it is empty.
             return text + (text + 1) * new
         }
         return text * max(1, new / Double(value.size))
@@ -153,7 +153,7 @@ extension CostEstimate {
 }
 
 extension CELType {
-    /// Whether its values can be large.
+    /// Whether values of this type can be large.
     fileprivate var hasSize: Bool {
         switch self {
         case .bool, .int, .uint, .double, .timestamp, .duration, .null, .opaque: false

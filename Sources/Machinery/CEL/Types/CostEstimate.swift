@@ -24,8 +24,8 @@ struct CostEstimate {
     /// What an expression costs, and what is known of its value.
     struct Outcome {
         var cost: Double
-        /// Unit: characters of a string or items of a list; 1 for other computed values, and
-        /// infinity if unknown.
+        /// The number of characters in a string or items in a list. It is 1 for other computed values, and infinity if
+        /// it is unknown.
         var size: Double
         /// The schema of the value.
         var type: (any SizedType)?
@@ -108,7 +108,7 @@ struct CostEstimate {
 
     // MARK: - Macros
 
-    /// The overhead of a macro, without its condition and body: per iteration, and once.
+    /// A macro's cost per iteration and its one-time cost, not including its condition and body.
     private static func price(_ kind: Comprehension.Kind) -> (turn: Double, once: Double) {
         switch kind {
         case .all: (3, 1)
@@ -129,7 +129,7 @@ struct CostEstimate {
         let isOptional = macro.kind == .optMap || macro.kind == .optFlatMap
         var inner = self
         for name in macro.variables { inner.variables[name] = nil }
-        // The body knows the item type only if the list itself has a schema.
+        // The item type is known in the macro's body only if the list itself has a schema.
         if let value = macro.variables.last, macro.variables.count == 2 || !range.isMap {
             inner.variables[value] = range.type?.item
         }

@@ -12,9 +12,9 @@ package import API
 /// Differs: in a device selector, version attributes are strings.
 package struct DeviceSelector: Sendable {
     private let program: Program
-    /// The domains that the expression looks up. Each is an empty map if the device lacks it, so that
-    /// `has(device.attributes["nic.example.com"].speed)` is false instead of an error.
-    /// A domain that the expression tests with `in` is left out, so that the test can be false.
+    /// The domains that the expression looks up. If the device lacks such a domain, the expression gets an empty map,
+    /// so that `has(device.attributes["nic.example.com"].speed)` is false instead of an error. Domains that the
+    /// expression tests with `in` are not listed, because that test must be able to return false.
     private let domains: [String]
 
     /// Source: kubernetes api/resource/v1 CELSelectorExpressionMaxCost.
@@ -73,7 +73,7 @@ package struct DeviceSelector: Sendable {
         return found.bool ?? false
     }
 
-    /// `example.com/model` as `example.com` and `model`. A name without a domain is the driver's own.
+    /// Splits `example.com/model` into `example.com` and `model`. The default domain is the driver's name.
     private static func split(_ name: String, _ driver: String) -> (domain: String, name: String) {
         let parts = name.split(separator: "/", maxSplits: 1).map(String.init)
         return parts.count == 2 ? (parts[0], parts[1]) : (driver, name)

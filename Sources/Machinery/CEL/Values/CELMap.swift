@@ -60,7 +60,7 @@ package struct CELMap: Sendable {
         }
     }
 
-    /// The field that an expression calls `name`.
+    /// The value of the field that is written as `name` in an expression.
     func field(_ name: String) -> CELValue? {
         if case .object(_, .object(let type)) = storage, let field = type.field(name) {
             return self[.string(field.name)]

@@ -45,8 +45,8 @@ extension CELValue {
         return map.typeName
     }
 
-    /// Checks that the type name of every nested message matches its path: `Object.spec` at `spec`
-    /// of an `Object`.
+    /// Checks that each nested message has the type name for its path. For example, the message at `spec` in an
+    /// `Object` must be an `Object.spec`.
     ///
     /// Upstream: kubernetes apiserver/pkg/cel/mutation/typeresolver.go.
     package func checkMessageNames(expecting name: String) throws(CELError) {

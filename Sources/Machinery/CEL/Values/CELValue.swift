@@ -13,9 +13,9 @@ package enum CELValue: Sendable {
     case bytes([UInt8])
     case list([CELValue])
     case map(CELMap)
-    /// To the nanosecond, within the years 1677 to 2262.
+    /// A time with nanosecond precision, within the years 1677 to 2262.
     case timestamp(SimulatedInstant)
-    /// Unit: nanoseconds.
+    /// A duration in nanoseconds.
     case duration(Int64)
     case type(CELType)
     /// An optional value, stored as an array of zero or one items.
@@ -30,7 +30,7 @@ package protocol CELOpaque: Sendable {
 }
 
 extension CELOpaque {
-    /// The value that `value` holds.
+    /// Extracts the library value from `value`.
     ///
     /// - Throws: If it is of another kind.
     package init(_ value: CELValue) throws(CELError) {

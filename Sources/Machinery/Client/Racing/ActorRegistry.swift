@@ -8,8 +8,8 @@ package import Simulation
 /// | a substitute | stands by | the substitute, without waiting for moves |
 /// | the role `replicaset` | stands by | a new instance or the substitute, as an actor |
 ///
-/// The role `replicaset-2` adds an instance. A process *offers* a component while the process runs
-/// that component. A replacement ends with that process, and starts again at the next offer.
+/// The role `replicaset-2` adds an instance. A process *offers* a component while the process runs that component. A
+/// replacement ends when that process ends, and starts again at the next offer.
 package final class ActorRegistry: Sendable {
     /// Runs instead of a built-in component, with that component's client, until it is cancelled.
     package typealias Substitute = @Sendable (KubeClient) async -> Void
@@ -63,7 +63,7 @@ package final class ActorRegistry: Sendable {
         }
     }
 
-    /// Offers a component that has no built-in instance, and so works only through a substitute.
+    /// Offers a component that has no built-in instance. Such a component works only through a substitute.
     ///
     /// The offer ends when that substitute is removed.
     package func offerPlace(_ name: String, client: KubeClient) {
@@ -73,8 +73,8 @@ package final class ActorRegistry: Sendable {
 
     /// Offers and runs a component whose built-in instance cannot stand by, such as a kubelet.
     ///
-    /// That instance is cancelled when a replacement starts. A new one starts after the
-    /// replacement.
+    /// The built-in instance is cancelled when a replacement starts. A new built-in instance starts when the
+    /// replacement ends.
     package func run(_ host: RaceHost) async {
         let standby = host.standby
         let hasReturned = Confined(simulation, false)
@@ -98,7 +98,7 @@ package final class ActorRegistry: Sendable {
 
     // MARK: - For races
 
-    /// The names of the components that run and can be actors, in alphabetical order.
+    /// The names of the running components that can be actors, in alphabetical order.
     package var components: [String] {
         state.value.offers.filter { !$0.value.isEmpty }.keys.sorted()
     }
@@ -155,8 +155,8 @@ package final class ActorRegistry: Sendable {
 
     // MARK: - Instances
 
-    /// Starts the missing replacements of `component`, and sets the standby of its built-in
-    /// instances.
+    /// Starts any replacement of `component` that is not running yet, and turns the standby of the component's built-in
+    /// instances on or off.
     private func update(_ component: String) {
         let offers = state.value.offers[component] ?? []
         let roles = state.value.roles.filter { $0.component == component }
@@ -177,8 +177,7 @@ package final class ActorRegistry: Sendable {
         }
     }
 
-    /// Starts the actor for `role`, unless it runs already. Nil starts the substitute outside a
-    /// race.
+    /// Starts the actor for `role`, unless it runs already. If `role` is nil, starts the substitute outside a race.
     private func start(_ role: RaceActor.Role?, under offer: Offer) {
         let host = offer.host
         let name = role?.name ?? host.name

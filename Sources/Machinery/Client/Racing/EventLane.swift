@@ -1,13 +1,13 @@
 package import API
 
-/// The events of one resource that are on their way to an actor, and the objects that have arrived.
+/// An actor's view of one resource: the events that are still pending, and the objects that the actor has received.
 ///
 /// Consecutive status changes of one pod arrive together, so that starting a pod takes one move
 /// instead of five.
 package struct EventLane: Sendable {
     /// The events of one object that a single move delivers.
     private struct Group {
-        /// The type of the first event, with the object of the last.
+        /// An event that combines the type of the group's first event with the object of its last event.
         var summary: WatchEvent
         var events: [WatchEvent]
     }
@@ -22,13 +22,13 @@ package struct EventLane: Sendable {
         for object in objects { self.objects[NamespacedName(of: object)] = object }
     }
 
-    /// The objects that the actor has heard of, in the order of their names.
+    /// The objects that the actor has received, sorted by name.
     package var cache: [Value] { objects.sorted { $0.key < $1.key }.map(\.value) }
 
-    /// The events that the actor has not heard yet, one for each move, the oldest first.
+    /// The events that the actor has not received yet, oldest first. Each takes one move.
     package var events: [WatchEvent] { groups.map(\.summary) }
 
-    /// The object as the actor last heard of it.
+    /// The latest version of the object that the actor has received.
     package subscript(name: NamespacedName) -> Value? { objects[name] }
 
     /// Queues an event from the API server. Returns false if the event needs no move and was delivered at once.
@@ -50,7 +50,7 @@ package struct EventLane: Sendable {
         return true
     }
 
-    /// Lets the first of ``events`` arrive, and returns all watch events that it stands for.
+    /// Delivers the first of ``events``, and returns all the watch events that it summarizes.
     package mutating func takeOldest() -> [WatchEvent] {
         guard !groups.isEmpty else { return [] }
         let events = groups.removeFirst().events
@@ -58,12 +58,12 @@ package struct EventLane: Sendable {
         return events
     }
 
-    /// Whether a new list would hide an event, because one object has changed more than once.
+    /// Whether a relist would skip an event, which happens if one object has changed more than once.
     package var canHideEvent: Bool {
         Set(groups.map { NamespacedName(of: $0.summary.object) }).count < groups.count
     }
 
-    /// Drops all events, as an expired watch does. Returns how a new list differs from the cache.
+    /// Drops all events, as an expired watch does. Returns the differences between the cache and a new list, as events.
     package mutating func takeNewList() -> [WatchEvent] {
         let old = cache
         while !groups.isEmpty { _ = takeOldest() }
@@ -83,7 +83,7 @@ package struct EventLane: Sendable {
             }
     }
 
-    /// Adds the events on their way to `hasher`.
+    /// Adds the pending events to `hasher`.
     package func hashEvents(into hasher: inout Hasher) { hasher.combine(groups.map(\.events)) }
 
     mutating func noteArrival(of event: WatchEvent) {
@@ -100,7 +100,7 @@ package struct EventLane: Sendable {
         return Node(event.object).isHeartbeat(after: Node(previous))
     }
 
-    /// Whether a pod has changed, but has kept its labels and owners, and its deletion has not begun.
+    /// Whether the event modifies a pod without changing its labels, its owners or its deletion timestamp.
     private func isPodProgress(_ event: WatchEvent, after previous: Value?) -> Bool {
         resource == Pod.resource && event.type == .modified
             && ["labels", "ownerReferences", "deletionTimestamp"].allSatisfy {

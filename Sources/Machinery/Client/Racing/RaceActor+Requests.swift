@@ -54,7 +54,7 @@ extension RaceActor {
         guard request.method != "GET" else { return nil }
         let write = Write(request)
         let resource = write.info.resource
-        // A request for a token stores nothing.
+        // A token request stores nothing, so it needs no move.
         guard write.info.subresource != "token", !isSettingUp || resource != "leases",
             role.scope.contains(write.name, of: resource)
         else { return nil }

@@ -1,7 +1,7 @@
 package import API
 package import Simulation
 
-/// An instance of a component that acts only when it gets a move. A crash replaces it by a new one.
+/// A component instance that acts only when it gets a move. If the instance crashes, a new instance replaces it.
 ///
 /// All tasks of the component inherit ``current``, and wait for a move at each ‖:
 ///
@@ -28,7 +28,7 @@ package final class RaceActor: Sendable {
         package let component: String
         package let scope: RaceScope
         package var removedSafeguards: Set<Safeguard> = []
-        /// If set, the instance works only while it holds a Lease, which this client writes.
+        /// If set, the instance works only while it holds a Lease, and uses this client to write the Lease.
         package var leaseClient: KubeClient?
 
         package init(name: String, component: String, scope: RaceScope) {
@@ -49,7 +49,7 @@ package final class RaceActor: Sendable {
         case exit
     }
 
-    /// Something that the actor has done with an object of the scope.
+    /// An action that the actor has taken on an object in the race's scope.
     package enum Activity: Sendable {
         /// The actor has begun the sync that has this id in the history.
         case sync(entry: Int)
@@ -83,7 +83,7 @@ package final class RaceActor: Sendable {
 
     package let role: Role
     let simulation: Simulation
-    /// How many requests wait for their answer.
+    /// The number of requests that are waiting for a response.
     let openRequests: Confined<Int>
     /// How many syncs of objects in the scope have begun and not ended.
     let openSyncs: Confined<Int>
@@ -101,7 +101,7 @@ package final class RaceActor: Sendable {
 
     // MARK: - For the component
 
-    /// Waits for a move before a worker takes `key`, the first of its queue.
+    /// Waits for a move before a worker takes `key`, the first key in its queue.
     ///
     /// - Returns: False if no move was needed, because the queue is empty or its first key is
     ///   outside the scope.
@@ -116,7 +116,7 @@ package final class RaceActor: Sendable {
     /// Waits for a move before a component without a queue looks at all its objects.
     package func awaitRound() async throws(CancellationError) { _ = try await wait { .round } }
 
-    /// Adds a watch, whose events `delivery` puts into a cache. ``remove(_:)`` must follow.
+    /// Adds a watch. `delivery` puts its events into a cache. The caller must call ``remove(_:)`` later.
     package func watch(
         _ resource: GroupVersionResource, isNamespaced: Bool,
         hasHandlers: @escaping @Sendable () -> Bool = { true },
@@ -141,7 +141,7 @@ package final class RaceActor: Sendable {
         state.value.queues.append(keys)
     }
 
-    /// Registers state besides the cache, such as expectations, so that ``memory`` includes it.
+    /// Registers state that the actor keeps outside its cache, such as expectations. ``memory`` includes that state.
     package func remember(_ remarks: @escaping @Sendable () -> [Remark]) {
         state.value.memories.append(remarks)
     }
@@ -186,19 +186,19 @@ package final class RaceActor: Sendable {
     /// The watches whose events wait for moves.
     package var watches: [RaceWatch] { state.value.watches.filter(\.isHeld) }
 
-    /// The keys of the scope that wait to be synced.
+    /// The keys that are in the scope and are waiting to be synced.
     package var queue: [History.Subject] {
         var keys = state.value.queues.flatMap { $0() }.filter { role.scope.contains($0) }
-        // A kubelet has no queue, but a worker for each pod.
+        // A kubelet has a worker for each pod instead of a queue.
         for case .sync(let key) in steps where !keys.contains(key) { keys.append(key) }
         return keys
     }
 
-    /// What the actor remembers besides its cache.
+    /// The state that the actor keeps outside its cache.
     package var memory: [Remark] { state.value.memories.flatMap { $0() } }
 
-    /// Whether the actor's last move is unfinished: a request or a sync is running, and is not
-    /// waiting for a move.
+    /// Whether the actor's last move is unfinished. This is the case while a request is open, or while a sync is
+    /// running and is not waiting for a move.
     package var isBusy: Bool {
         let hasWriteReady = steps.contains { if case .write = $0 { true } else { false } }
         return openRequests.value > 0 || openSyncs.value > 0 && !hasWriteReady
@@ -217,7 +217,7 @@ package final class RaceActor: Sendable {
 
     // MARK: - Moves
 
-    /// Lets the actor do its ``nextStep``. If that step is a write, `fault` happens to it.
+    /// Lets the actor do its ``nextStep``. If that step is a write, `fault` is injected into the write.
     package func proceed(with fault: WriteFault? = nil) {
         guard let waiter = state.value.waiters.first(where: { $0.step() != nil }) else { return }
         state.value.permit = Permit(waiter: waiter.id, fault: fault)
@@ -228,7 +228,7 @@ package final class RaceActor: Sendable {
     ///
     /// With `asNewList`, the watch has expired, and the actor hears only what a new list shows.
     package func hear(_ watch: RaceWatch, asNewList: Bool = false) {
-        // The handlers belong to the actor, and not to the command that makes the move.
+        // Attribute the handlers' work to the actor, not to the command that makes the move.
         TypedWork.apart {
             Self.$current.withValue(self) {
                 Safeguard.$removed.withValue(role.removedSafeguards) {
@@ -238,8 +238,8 @@ package final class RaceActor: Sendable {
         }
     }
 
-    /// Releases the waiting tasks that no longer need a move, such as an exit after the Lease was
-    /// renewed.
+    /// Releases the waiting tasks that no longer need a move. For example, a task that was about to exit is released
+    /// after the Lease is renewed.
     package func review() { changes.wakeAll() }
 
     /// Returns what the actor has done since the last call.

@@ -4,7 +4,7 @@ package import Simulation
 package struct RaceHost: Sendable {
     /// The component's name in moves, such as `replicaset`.
     package let name: String
-    /// Whether two instances cannot run side by side, as with the kubelet of one node.
+    /// Whether only one instance can run at a time, as with the kubelet of a node.
     package var isUnique = false
     /// The keys that the built-in instance syncs now, or is about to sync.
     package var dueKeys: @Sendable () -> [History.Subject] = { [] }

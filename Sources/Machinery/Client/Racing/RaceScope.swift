@@ -4,9 +4,9 @@ package import Simulation
 /// The objects that take part in a race. Events, keys and writes for other objects need no move.
 package struct RaceScope: Sendable {
     package let namespace: String
-    /// If this is not empty, the race is about these resources only.
+    /// If this list is not empty, the race covers only these resources.
     package let resources: [APIResource]
-    /// The UIDs of the objects that existed before a closed puzzle began, and that do not belong to it.
+    /// The UIDs of the objects that a closed puzzle hides. They predate the puzzle and are not part of it.
     package var hiddenUIDs: Set<String> = []
     /// The plural names of the cluster-scoped resources that the race is about.
     private let clusterResources: Set<String>
@@ -17,8 +17,8 @@ package struct RaceScope: Sendable {
         "serviceaccounts": "default", "services": "kubernetes",
     ]
 
-    /// Without `resources`, the scope has the objects in `namespace` and all volumes. With
-    /// `includesNamespace`, it also has the Namespace object itself.
+    /// If `resources` is empty, the scope contains the objects in `namespace` and all volumes. If `includesNamespace`
+    /// is true, the scope also contains the Namespace object itself.
     package init(namespace: String, resources: [APIResource], includesNamespace: Bool) {
         self.namespace = namespace
         self.resources = resources
@@ -48,7 +48,7 @@ package struct RaceScope: Sendable {
         !hiddenUIDs.isEmpty && hiddenUIDs.contains(object["metadata"]["uid"].string ?? "")
     }
 
-    /// Whether the object that a key of a work queue stands for is in the scope.
+    /// Whether the object that a work queue key refers to is in the scope.
     package func contains(_ subject: History.Subject) -> Bool {
         let resource =
             resources.first { $0.kind == subject.kind }

@@ -32,8 +32,8 @@ package final class RaceWatch: Sendable {
         state = Confined(simulation, EventLane(of: resource))
     }
 
-    /// Whether events wait for a move. False if the resource is outside the scope, or no event
-    /// causes work.
+    /// Whether events wait for a move. False if the resource is outside the scope, or if the events never make the
+    /// component act.
     var isHeld: Bool {
         hasHandlers() && scope.covers(resource.resource, isNamespaced: isNamespaced)
     }
@@ -41,7 +41,7 @@ package final class RaceWatch: Sendable {
     /// The objects of the scope that the actor has heard of, and the events on their way.
     package var lane: EventLane { state.value }
 
-    /// Whether `object` is hidden from the actor, because it does not belong to a closed puzzle.
+    /// Whether `object` is hidden from the actor. A closed puzzle hides objects that are not part of the puzzle.
     func hides(_ object: Value) -> Bool { scope.hides(object) }
 
     /// Replaces the cache with the result of a list request, and drops the events on their way.
@@ -49,7 +49,7 @@ package final class RaceWatch: Sendable {
         state.value = EventLane(of: resource, listing: objects.filter(isInScope))
     }
 
-    /// Takes an event from the API server, and holds it if the race is about its object.
+    /// Receives an event from the API server, and holds the event if its object is part of the race.
     package func receive(_ event: WatchEvent) {
         if hides(event.object) { return }
         guard isInScope(event.object) else { return delivery(event) }
@@ -57,8 +57,8 @@ package final class RaceWatch: Sendable {
         delivery(event)
     }
 
-    /// Delivers the oldest event. With `asNewList`, delivers instead what a new list would show,
-    /// and then a bookmark with the version of that list.
+    /// Delivers the oldest event. If `asNewList` is true, instead delivers the changes that a new list would show,
+    /// followed by a bookmark with that list's version.
     func deliver(asNewList: Bool) {
         let bookmark = lane.events.last.map { WatchEvent(type: .bookmark, object: $0.object) }
         let events =

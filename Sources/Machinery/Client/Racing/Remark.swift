@@ -2,7 +2,7 @@
 ///
 /// A component reports the facts, and the module `Races` puts them into words.
 package enum Remark: Hashable, Sendable {
-    /// The actor's cache has `found` pods of an owner that wants `wanted`.
+    /// The owner wants `wanted` pods, and the actor's cache has `found` of its pods.
     case pods(found: Int, wanted: Int)
     /// The controller has not yet heard of all the pods that it has created or deleted for `owner`.
     case expects(owner: String, creations: Int, deletions: Int)
@@ -10,13 +10,13 @@ package enum Remark: Hashable, Sendable {
     case cacheIsBehind(owner: String, resources: [String])
     /// The API server no longer has this owner, such as `deployment/web`.
     case ownerIsGone(String)
-    /// The collector has read its object from the API server, and found another UID or other owners.
+    /// The collector has re-read an object from the API server, and found that its UID or its owners have changed.
     case objectDiffers
-    /// A Deployment wants `wanted` pods, and the ReplicaSet of its template is set to `current`.
+    /// A Deployment wants `wanted` pods, and the ReplicaSet for its template is scaled to `current` replicas.
     case replicas(wanted: Int, current: Int)
     /// The scheduler counts `pod` on `node`, although its cache does not show the binding.
     case assumes(pod: String, node: String)
-    /// The collector does not remove a terminating pod, because the pod's node is not known to be
+    /// The pod garbage collector does not remove a terminating pod, because the pod's node is not known to be switched
     /// off.
     case leavesToKubelet(pod: String, node: String)
     /// The pod garbage collector removes a terminating pod, because the pod's node is not Ready.
@@ -27,7 +27,7 @@ package enum Remark: Hashable, Sendable {
     case deletedStorage
     /// The actor takes part in a leader election.
     case candidate(believesItLeads: Bool)
-    /// A learner's program is given `count` objects of a kind, such as `Pod`, as its cache.
+    /// A learner's program receives a cache of `count` objects of one kind, such as `Pod`.
     case cached(count: Int, kind: String)
     /// A learner's program has this note, as JSON. `owner` is nil if all objects share the note.
     case programNote(String, owner: String?)

@@ -1,13 +1,13 @@
-/// A protection against one race condition, which a race can remove from its actors.
+/// A protection against one race condition. A race can disable the protection for its actors.
 ///
 /// A component checks ``isInPlace`` in one line, where the protection takes effect:
 ///
 /// ```swift
 /// if Safeguard.assumedPods.isInPlace { state.value.cache.assume(info, on: node) }
 /// ```
-/// Labs 43 to 48 show what goes wrong without each of them.
+/// Labs 43 to 48 show what goes wrong without each safeguard.
 package enum Safeguard: String, CaseIterable, Sendable {
-    /// A controller creates and deletes no further pods until it has heard of its last ones.
+    /// A controller creates or deletes no more pods until it has observed its previous creations and deletions.
     case expectations
     /// A controller skips a sync while its cache is older than the resourceVersion of its last write.
     case ownWrites = "own-writes"
@@ -17,7 +17,7 @@ package enum Safeguard: String, CaseIterable, Sendable {
     case uidPrecondition = "uid-precondition"
     /// A PersistentVolume stays until its provisioner has deleted the storage.
     case finalizer
-    /// The Deployment controller scales a ReplicaSet only if nobody has changed it meanwhile.
+    /// The Deployment controller scales a ReplicaSet only if the ReplicaSet has not changed since it was read.
     case resourceVersion = "resource-version"
     /// A pod on an unreachable node is deleted by force only if the node is marked out of service.
     case fencing

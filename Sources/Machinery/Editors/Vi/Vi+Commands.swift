@@ -73,7 +73,7 @@ extension Vi {
         }
     }
 
-    /// The `|` before the next command, searched after skipping `delimiters` pattern delimiters.
+    /// Finds the `|` before the next command. `delimiters` is the number of pattern delimiters to skip first.
     private static func bar(in argument: Substring, skipping delimiters: Int) -> Substring.Index? {
         var rest = argument
         if delimiters > 0, let delimiter = rest.first {
@@ -293,7 +293,7 @@ extension Vi {
         cursor = firstNonBlank(rows.lowerBound)
     }
 
-    /// `line` with each run of blanks that contains a tab rewritten to match the tab settings.
+    /// Returns `line` with its blanks rewritten to match the tab settings. Only runs that contain a tab change.
     private func retabbed(_ line: TextBuffer.Line) -> TextBuffer.Line {
         var result = TextBuffer.Line()
         var rest = line[...]

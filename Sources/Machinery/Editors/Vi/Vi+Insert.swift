@@ -5,15 +5,15 @@ extension Vi {
         var keys: [Key] = []
         var count = 1
         var overwrites = false
-        /// What `R` has overwritten in this line, for Backspace; nil where the line grew.
+        /// The characters that `R` overwrote in this line, which Backspace restores. An entry is nil if `R` appended.
         var overwritten: [Character?] = []
-        /// After `o`, a count repeats the whole line.
+        /// Whether the insertion began with `o` or `O`, in which case a count repeats the whole line.
         var opensLines = false
-        /// Whether the line has only the blanks of `autoindent`, which go away if nothing is typed.
+        /// Whether the line has only the blanks that `autoindent` inserted. They are removed if nothing is typed.
         var hasIndent = false
-        /// For a block insert: the other rows that get the text, and its screen column. `pads` extends short rows.
+        /// The other rows and the screen column of a block insert. With `pads`, short rows are extended.
         var block: (rows: Range<Int>, column: Int, pads: Bool)?
-        /// Ctrl-R or Ctrl-V, while it waits for the next key.
+        /// The key Ctrl-R or Ctrl-V, if the editor is waiting for the key that follows it.
         var prefix: Character?
     }
 

@@ -163,7 +163,7 @@ extension Vi {
         for turn in (changesWord && isStop(cursor) ? 1 : 0)..<count {
             let start = place
             while let next = neighbor(of: place, isForward: isForward) {
-                // An operator's last word does not reach into the next line.
+                // When the motion follows an operator, its last word does not extend into the next line.
                 if operation != nil, !wantsEnd, isForward, turn == count - 1, next.row > start.row,
                     !lines[start.row].isEmpty
                 {
@@ -284,8 +284,8 @@ extension Vi {
             : Region(start, Position(close.row - 1, lines[close.row - 1].count))
     }
 
-    /// `count` runs of equal kinds around `index`. Unless `isInner`, includes the trailing blanks,
-    /// or else the leading ones.
+    /// The range of `count` runs around `index`. A run is a sequence of equal `kinds`. If `isInner` is false, the range
+    /// also includes the trailing blanks or, if there are none, the leading blanks.
     private static func run(
         in kinds: [Int], at index: Int, isInner: Bool, _ count: Int, keepsIndent: Bool
     ) throws(Failure) -> Range<Int> {

@@ -117,7 +117,7 @@ extension Vi {
         return true
     }
 
-    /// Undo, repetition, marks and leaving.
+    /// Handles the keys for undo, repetition, macros, marks and quitting.
     private func recall(_ key: String, _ count: Int?, _ keys: inout KeyQueue) throws(Failure) {
         switch key {
         case "u", "Ctrl-R":

@@ -238,7 +238,7 @@ extension Vi {
         }
     }
 
-    /// Ctrl-A and Ctrl-X, on the decimal number at or after the cursor.
+    /// Adds `amount` to the decimal number at or after the cursor, for Ctrl-A and Ctrl-X.
     func add(_ amount: Int) throws(Failure) {
         func isDigit(_ character: Character) -> Bool { character.isASCII && character.isNumber }
         guard let found = line.dropFirst(cursor.column).firstIndex(where: isDigit) else {

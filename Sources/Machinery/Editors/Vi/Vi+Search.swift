@@ -3,7 +3,7 @@ import Patterns
 
 /// Searching and `:s`.
 extension Vi {
-    /// A pattern in Vim's notation.
+    /// Compiles a pattern that is written in Vim's notation.
     func expression(_ pattern: String, ignoresCase: Bool? = nil) throws(Failure)
         -> RegularExpression
     {
@@ -158,7 +158,7 @@ extension Vi {
         throw .error("E486: Pattern not found: \(pattern)")
     }
 
-    /// Takes the text up to the next `delimiter` that no backslash protects.
+    /// Removes and returns the text up to the next unescaped `delimiter`.
     static func delimited(_ rest: inout Substring, by delimiter: Character) -> String {
         var text = ""
         while let sign = rest.popFirst(), sign != delimiter {
@@ -170,7 +170,7 @@ extension Vi {
         return text
     }
 
-    /// `:s`; `argument` is what follows the name.
+    /// Runs `:s`. `argument` is the text after the command's name.
     func substitute(_ rows: Range<Int>, _ argument: Substring) throws(Failure) {
         var rest = argument
         if let delimiter = rest.first, !delimiter.isLetter {

@@ -6,7 +6,7 @@
 ///                 : / ?   ▼ │ Enter
 ///                     command line
 /// ```
-/// In normal and visual mode keys are collected until they make a whole command. `.` and macros type keys again.
+/// In normal and visual mode keys are collected until they make a whole command. `.` and macros replay keys.
 ///
 /// Differs: `vi` is Vim without plugins: no colours, no indentation by file type, one file and one window. What it
 /// lacks is refused by name in its last line.
@@ -61,7 +61,7 @@ package final class Vi {
         var selection: (shape: Shape, rows: Int, columns: Int)?
     }
 
-    /// The most keys that are processed. Vi needs limits because a macro can call itself.
+    /// The maximum number of keys that are processed. Vi needs limits because a macro can call itself.
     static let keysMax = 2_000_000
     /// The most lines that keys may create.
     static let linesMax = 200_000
@@ -81,7 +81,7 @@ package final class Vi {
     var wantedColumn: Int?
     var registers: [Character: Register] = [:]
     var marks: [Character: Position] = [:]
-    /// The rows that `:g` has still to visit.
+    /// The rows that `:g` has not visited yet.
     var globalRows: [Int]?
     var lastChange: Change?
     var lastSearch: (pattern: String, isForward: Bool)?
@@ -136,7 +136,7 @@ package final class Vi {
         return exitCode == nil
     }
 
-    /// Runs a line of `~/.vimrc`, or one that `-c` or `+` gives.
+    /// Runs a command from `~/.vimrc`, or from a `-c` or `+` argument.
     package func run(command: String) {
         let kept = message
         reporting { () throws(Failure) in try execute(command) }
@@ -236,7 +236,7 @@ package final class Vi {
         width(lines[position.row].prefix(position.column))
     }
 
-    /// The character of `row` that covers a screen column; the line's length if it is too short.
+    /// The position of the character in `row` at a screen column, or the line's end if the line is too short.
     func position(_ row: Int, atScreenColumn wanted: Int) -> Position {
         var used = 0
         let index = lines[row].firstIndex {
@@ -290,7 +290,7 @@ struct KeyQueue {
         return count
     }
 
-    /// The next key by its name in Vim's manual, with the key after `g`, `z` or `Z`.
+    /// Reads the next key and returns its name in Vim's manual. After `g`, `z` or `Z`, also reads the second key.
     mutating func name() throws(Vi.Failure) -> String {
         switch try next() {
         case .character(let key):

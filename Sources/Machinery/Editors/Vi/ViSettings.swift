@@ -31,7 +31,7 @@ struct ViSettings {
         ]
     }
 
-    /// Settings that are accepted because they describe this editor's fixed behavior.
+    /// Settings that `:set` accepts and ignores, because the editor always behaves as they specify.
     private static let given =
         "nocompatible nocp wrap showcmd sc noswapfile nobackup mouse= encoding=utf-8 backspace=2 bs=2 backspace=indent,eol,start"
         .split(separator: " ")

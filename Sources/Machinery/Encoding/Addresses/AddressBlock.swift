@@ -1,7 +1,7 @@
 /// A CIDR block: `10.96.0.0/12`, `fd00::/64`.
 package struct AddressBlock: Hashable, Sendable {
     package let address: NetworkAddress
-    /// Unit: bits that all addresses of the block share.
+    /// The prefix length: the number of bits that all addresses of the block share.
     package let length: Int
 
     /// Accepts an address with host bits set; `isExact` is false in that case.

@@ -25,7 +25,7 @@ package struct NetworkAddress: Hashable, Sendable {
         var gap: Int?
         for (index, part) in parts.enumerated() {
             if part.isEmpty {
-                // `::` gives one empty part, or two at the start or the end of the text.
+                // Splitting `::` gives one empty part in the middle of the text, but two at the start or the end.
                 if index == 0 || index == parts.count - 1 {
                     let neighbour = index == 0 ? 1 : index - 1
                     guard parts.count > 2, parts[neighbour].isEmpty else { return nil }
@@ -69,7 +69,7 @@ package struct NetworkAddress: Hashable, Sendable {
             + words[best.upperBound...].joined(separator: ":")
     }
 
-    /// The first `length` bits, the others 0.
+    /// The address with all bits after the first `length` set to 0.
     package func masked(_ length: Int) -> NetworkAddress {
         NetworkAddress(
             bytes: bytes.enumerated().map { index, byte in

@@ -31,7 +31,7 @@ package struct FileBundle: Sendable {
         return inner
     }
 
-    /// The archive, with `directory` at its top.
+    /// Packs the files into an archive whose top-level directory is `directory`.
     package func packed(as directory: String) -> [UInt8] {
         Gzip.compress(
             TarArchive(

@@ -23,7 +23,7 @@ package struct TarArchive: Sendable {
         package var kind: Kind
         package var content: [UInt8] = []
         package var mode: UInt16
-        /// Unit: seconds since 1970.
+        /// The modification time, in seconds since 1970.
         package var modifiedSeconds: Int
         package var user: Int
         package var group: Int
@@ -49,9 +49,9 @@ package struct TarArchive: Sendable {
     package init(members: [Member] = []) { self.members = members }
 
     static let block = 512
-    /// Unit: bytes; twenty blocks.
+    /// The size of a record in bytes. A record has twenty blocks.
     private static let record = 10_240
-    /// Where each field of a header begins and how long it is. Unit: bytes.
+    /// The byte range of each header field.
     private enum Field {
         static let name = 0..<100
         static let mode = 100..<108
@@ -79,7 +79,7 @@ package struct TarArchive: Sendable {
         package var isTruncated = false
         /// Whether the end-of-archive blocks were found.
         package var isComplete = false
-        /// The input is not empty, but has no valid header.
+        /// Whether the input has bytes but no valid header.
         package var isNoArchive: Bool {
             archive.members.isEmpty && (hasStrangeBlocks || isTruncated)
         }
@@ -216,7 +216,7 @@ package struct TarArchive: Sendable {
         return header
     }
 
-    /// A long name's directories go into the prefix.
+    /// Splits a long name, so that its leading directories go into the header's prefix field.
     private static func split(_ name: String) -> (prefix: String, name: String) {
         guard name.utf8.count > Field.name.count else { return ("", name) }
         let bytes = Array(name.utf8)

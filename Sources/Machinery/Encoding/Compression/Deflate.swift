@@ -3,7 +3,7 @@
 /// Matches are found with a table of the last position of each three-byte sequence. A real gzip
 /// looks at several candidates and makes codes for each block; its files are smaller.
 package enum Deflate {
-    /// The compressed stream; the same bytes give the same stream.
+    /// Compresses `bytes`. The result is deterministic.
     package static func compress(_ bytes: [UInt8]) -> [UInt8] {
         var bits = BitWriter()
         bits.put(1, count: 1)
@@ -59,7 +59,7 @@ package enum Deflate {
             count: DeflateTables.distanceExtraBits[distance])
     }
 
-    /// A symbol in the fixed code. Source: RFC 1951, section 3.2.6.
+    /// Writes a symbol in the fixed code. Source: RFC 1951, section 3.2.6.
     private static func putSymbol(_ symbol: Int, into bits: inout BitWriter) {
         switch symbol {
         case ..<144: bits.putCode(0x30 + symbol, count: 8)
@@ -76,7 +76,7 @@ private struct BitWriter {
     private var held = 0
     private var heldCount = 0
 
-    /// A number, its low bit first.
+    /// Writes a number, starting with its lowest bit.
     mutating func put(_ value: Int, count: Int) {
         held |= value << heldCount
         heldCount += count
@@ -87,7 +87,7 @@ private struct BitWriter {
         }
     }
 
-    /// A code, its high bit first.
+    /// Writes a code, starting with its highest bit.
     mutating func putCode(_ code: Int, count: Int) {
         for place in (0..<count).reversed() { put(code >> place & 1, count: 1) }
     }

@@ -1,15 +1,15 @@
 /// The constants of DEFLATE's format.
 ///
-/// A match of `length` bytes is a symbol from 257 with extra bits, and a distance symbol with extra
-/// bits. Source: RFC 1951, sections 3.2.5 and 3.2.6.
+/// A match is encoded as a length symbol (257 or higher) and a distance symbol. Each symbol is followed by extra bits.
+/// Source: RFC 1951, sections 3.2.5 and 3.2.6.
 enum DeflateTables {
     static let endOfBlock = 256
     static let shortestMatch = 3
     static let longestMatch = 258
-    /// How far back a match may lie. Unit: bytes.
+    /// The maximum distance of a match, in bytes.
     static let window = 32_768
 
-    /// The shortest match of each length symbol, from symbol 257.
+    /// The shortest match length for each length symbol, starting with symbol 257.
     static let lengthBases: [Int] = [
         3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 15, 17, 19, 23, 27, 31, 35, 43, 51, 59, 67, 83, 99, 115,
         131, 163, 195, 227, 258,

@@ -56,7 +56,7 @@ package enum Gzip {
 
     /// Decompresses a gzip file. Concatenated files give one result.
     ///
-    /// `limit` bounds the result. Unit: bytes.
+    /// `limit` is the maximum size of the result in bytes.
     package static func expand(_ bytes: [UInt8], limit: Int) throws(Failure) -> [UInt8] {
         guard isGzip(bytes) else { throw .notGzip }
         var output: [UInt8] = []
@@ -100,7 +100,7 @@ package enum Gzip {
             guard position + 2 <= bytes.count else { throw .unexpectedEnd }
             position += 2 + Int(bytes[position]) + Int(bytes[position + 1]) << 8
         }
-        // The original name, then a comment: each ends with a zero.
+        // Skip the original name and the comment. Each ends with a zero byte.
         for flag: UInt8 in [8, 16] where flags & flag != 0 {
             guard let end = bytes.dropFirst(position).firstIndex(of: 0) else {
                 throw .unexpectedEnd

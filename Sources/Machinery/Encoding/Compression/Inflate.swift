@@ -12,7 +12,7 @@ package enum Inflate {
         case tooLarge
     }
 
-    /// Unit: bytes that one call of zlib may write.
+    /// The most bytes that one call to zlib may write.
     private static let pieceBytes = 32_768
 
     /// Expands the stream that begins at `offset` of `bytes`.
@@ -28,14 +28,14 @@ package enum Inflate {
 
     /// Expands the next blocks of a stream whose sender flushes after each message.
     ///
-    /// `window` is the stream's earlier output, or the dictionary that it began with.
+    /// `window` is the stream's earlier output, or the stream's initial dictionary.
     package static func expandBlocks(
         _ bytes: [UInt8], from offset: Int = 0, after window: [UInt8], limit: Int
     ) throws(Failure) -> [UInt8] {
         try run(bytes.dropFirst(offset), window: window, limit: limit).output
     }
 
-    /// `unread` counts the bytes after the last block; it is nil if the input ended before that.
+    /// The result's `unread` is the number of bytes after the last block; nil if the input ended too early.
     private static func run(_ input: ArraySlice<UInt8>, window: [UInt8], limit: Int) throws(Failure)
         -> (output: [UInt8], unread: Int?)
     {

@@ -1,6 +1,6 @@
 /// The metrics that every Kubernetes component exports.
 extension MetricFamily {
-    /// All families that have been measured, in the order of their names.
+    /// Renders the families that have measurements, sorted by name.
     package static func page(_ families: [MetricFamily]) -> String {
         families.sorted { $0.name < $1.name }.map(\.text).joined()
     }

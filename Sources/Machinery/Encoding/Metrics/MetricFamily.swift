@@ -11,11 +11,11 @@ package struct MetricFamily: Sendable {
         case counter
         /// A number that rises and falls.
         case gauge
-        /// Counts the observations that are at most each bound. The bounds are in ascending order.
+        /// For each bound, counts the observations that do not exceed it. The bounds are in ascending order.
         case histogram(bounds: [Double])
     }
 
-    /// The label values of one series. They are hashed once, for several uses.
+    /// The label values of one series. Their hash is computed once and then reused.
     package struct Series: Hashable, Sendable {
         private let digest: UInt64
         fileprivate let values: [String]
@@ -39,7 +39,7 @@ package struct MetricFamily: Sendable {
     }
 
     package let name: String
-    /// One sentence, with its stability before it: `[STABLE] Requests that were answered.`
+    /// The description: a stability level and one sentence, such as `[STABLE] Requests that were answered.`
     package let help: String
     package let kind: Kind
     /// The label names, sorted as the text format shows them.
@@ -49,7 +49,7 @@ package struct MetricFamily: Sendable {
     private let empty: Sample
 
     private struct Sample: Sendable {
-        /// The value of a counter or gauge, the sum of a histogram's observations.
+        /// The value of a counter or gauge, or the sum of a histogram's observations.
         var sum = 0.0
         /// For each bound, the number of observations between the previous bound and this one.
         var buckets: [Int]
@@ -68,7 +68,7 @@ package struct MetricFamily: Sendable {
         }
     }
 
-    /// Adds to a counter or gauge. `values` are those of `labels`, in that order.
+    /// Adds to a counter or gauge. `values` holds one value for each of `labels`, in the same order.
     package mutating func add(_ amount: Double = 1, _ values: [String] = []) {
         add(amount, to: Series(values))
     }
@@ -94,7 +94,7 @@ package struct MetricFamily: Sendable {
     package mutating func observe(_ value: Double, in series: Series, times: Int) {
         guard case .histogram(let bounds) = kind else { return }
         let place = bounds.firstIndex { value <= $0 }
-        // Update in place: this runs for every request, and a copy would copy the buckets.
+        // Update in place: this runs for every request, and copying the sample would copy its buckets.
         func take(_ sample: inout Sample) {
             sample.sum += value * Double(times)
             sample.count += times
@@ -104,7 +104,7 @@ package struct MetricFamily: Sendable {
         take(&samples[series, default: empty])
     }
 
-    /// The same measurements under another name and without one of the labels.
+    /// A copy of this family with another name, and with one label removed.
     package func renamed(
         _ name: String, without label: String, help: String
     ) -> MetricFamily {
@@ -124,8 +124,7 @@ package struct MetricFamily: Sendable {
 
     // MARK: - Text
 
-    /// In Prometheus' text format 0.0.4, the samples in the order of their labels; empty if nothing
-    /// has been measured.
+    /// The samples in Prometheus' text format 0.0.4, sorted by their labels; empty if nothing has been measured.
     package var text: String {
         guard !samples.isEmpty else { return "" }
         var text = "# HELP \(name) \(help)\n# TYPE \(name) \(typeName)\n"

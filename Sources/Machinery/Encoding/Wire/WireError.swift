@@ -2,7 +2,7 @@
 package enum WireError: Error, Hashable, Sendable, CustomStringConvertible {
     /// A field runs past the end of its message, or a varint is not terminated.
     case truncated
-    /// A deprecated (groups) or undefined wire type, with the field's number.
+    /// The field with this number has an undefined wire type, or one of the deprecated group wire types.
     case illegalWireType(Int)
     /// The field with this number has the wrong wire type.
     case wrongType(Int)

@@ -4,8 +4,8 @@
 ///   08 96 01        field 1, a varint: 150
 ///   12 02 68 69     field 2, two bytes: "hi"
 /// ```
-/// The bytes do not say what a field means; that follows from the message's definition.
-/// `WireFields` reads a message by numbers.
+/// The bytes do not say what a field means; that follows from the message's definition. Use `WireFields` to look up
+/// fields by number.
 ///
 /// Source: protobuf.dev, "Encoding".
 package struct WireReader: Sendable {

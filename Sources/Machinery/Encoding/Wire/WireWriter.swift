@@ -1,7 +1,7 @@
 /// Writes the fields of one protobuf message.
 ///
-/// proto2, Kubernetes' dialect, writes every field that is set; proto3, etcd's, leaves out what is
-/// zero or empty: see `WireWriter+Proto3.swift`.
+/// Kubernetes uses proto2, which writes every field that is set. etcd uses proto3, which omits zero and empty values;
+/// see `WireWriter+Proto3.swift`.
 package struct WireWriter: Sendable {
     package private(set) var bytes: [UInt8] = []
 
@@ -49,7 +49,7 @@ package struct WireWriter: Sendable {
 }
 
 extension [UInt8] {
-    /// Seven bits a byte, the lowest first; all bytes but the last have the highest bit set.
+    /// Writes seven bits per byte, lowest bits first. Every byte except the last has its highest bit set.
     mutating func appendVarint(_ number: UInt64) {
         var rest = number
         while rest >= 0x80 {

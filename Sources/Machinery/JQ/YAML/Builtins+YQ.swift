@@ -24,7 +24,7 @@ extension Builtins {
 }
 
 extension JQValue {
-    /// The result where yq's operators differ from jq's; else nil.
+    /// Applies an operator that behaves differently in yq than in jq. Returns nil if there is no difference.
     func combinedAsYQ(_ sign: Operator, _ other: JQValue) throws -> JQValue? {
         let areScalars = [self, other].allSatisfy {
             $0.items == nil && $0.members == nil && !$0.isNull

@@ -3,7 +3,7 @@
 /// A filter works on `value`; `replaced(by:)` then restores the original comments and styles.
 package struct YAMLNode: Sendable {
     enum Content: Sendable {
-        /// `source` includes quotes. For a block scalar it is the header; `block` has the lines.
+        /// `source` includes any quotes. For a block scalar, `source` is the header and `block` holds the lines.
         case scalar(JQValue, source: String?, block: [String]? = nil)
         /// An entry of a sequence has no key.
         case collection([Entry], isMapping: Bool, isFlow: Bool)
@@ -12,12 +12,12 @@ package struct YAMLNode: Sendable {
     struct Entry: Sendable {
         var key: (name: String, source: String?)?
         var node: YAMLNode
-        /// The lines of comments above it.
+        /// The comment lines above the entry.
         var head: [String] = []
     }
 
     var content: Content
-    /// The comment at the end of its first line.
+    /// The comment at the end of the node's first line.
     var comment: String?
     /// The lines above a whole document.
     var head = [String]()

@@ -9,7 +9,7 @@ package struct YAMLReader {
     private var row = 0
     private var comments: [String] = []
 
-    /// - Throws: `JQError` for what is not YAML.
+    /// - Throws: `JQError` if `text` is not valid YAML.
     package static func documents(_ text: String) throws -> [YAMLNode] {
         var chunks: [[String]] = [[]]
         for line in TextFile.lines(text).map(String.init) {
@@ -56,7 +56,7 @@ package struct YAMLReader {
         }
     }
 
-    /// The indentation of the next line with content; the comments on the way are kept.
+    /// Returns the indentation of the next line with content, and keeps any comments that it skips.
     private mutating func nextIndent() -> Int? {
         while row < lines.count, Self.isNote(lines[row]) || lines[row] == "..." {
             if lines[row].trimmed.hasPrefix("#") { comments.append(lines[row].trimmed) }
@@ -67,7 +67,7 @@ package struct YAMLReader {
 
     private var isAtDash: Bool { (lines[row].trimmed + " ").hasPrefix("- ") }
 
-    /// The key that the line begins with, and how many characters it takes with its colon.
+    /// Returns the key at the start of the line, and the number of characters up to and including its colon.
     private func key() throws -> (node: YAMLNode, length: Int)? {
         var cursor = TextCursor(lines[row])
         cursor.skipSpace()

@@ -1,19 +1,19 @@
 /// The effects of one command, and of background jobs since the previous command.
 package struct CommandRecord: Hashable, Sendable {
-    /// Each effect once. Order: as they first happened.
+    /// The distinct effects, in the order of their first occurrence.
     package var effects: [Effect] = []
-    /// Like `effects`, but a repeated effect appears twice: at its first and at its last occurrence.
+    /// Like `effects`, but a repeated effect appears twice: once at its first occurrence and once at its last.
     package var sequence: [Effect] = []
-    /// Effects with a lower command id belong to background jobs.
+    /// The id of the record's first typed command. Effects with a lower command id belong to background jobs.
     package internal(set) var firstCommand = 0
     /// The machine or pod on which the command was typed.
     package var host = ""
     /// False if there were more effects than `Defaults.effectsPerCommand`.
     var isComplete = true
-    /// The lines of the output that were computed from typed text alone.
+    /// The output lines that were computed only from text that the user typed.
     package var inventedLines: [String] = []
 
-    /// The runs among the `effects` whose last exit code was not 0.
+    /// The effects that are program runs and whose last exit code was not 0.
     package var failedRuns: Set<Effect> = []
 
     /// The runs that had not ended when the command was over.
@@ -25,10 +25,10 @@ package struct CommandRecord: Hashable, Sendable {
     /// The output, split wherever its origin changes.
     package var parts: [OutputPart] = []
 
-    /// For a line with several commands, such as `a; b && c`, the output and effects of each. Otherwise empty.
+    /// The output and effects of each command in a line such as `a; b && c`. Empty for a line with one command.
     package var pieces: [Piece] = []
 
-    /// One command of a line that had several.
+    /// One command in a line that has several commands.
     package struct Piece: Hashable, Sendable {
         package let output: [String]
         package let record: CommandRecord
@@ -39,7 +39,7 @@ package struct CommandRecord: Hashable, Sendable {
         }
     }
 
-    /// The record with only the effects and the text of the line's command at `position`.
+    /// A copy that keeps only the effects and the text of the command at `position` in the typed line.
     package func keepingEffects(at position: Int) -> CommandRecord {
         var record = self
         record.effects = effects.filter { $0.position == position }
@@ -48,7 +48,7 @@ package struct CommandRecord: Hashable, Sendable {
         return record
     }
 
-    /// Lines of the output with one origin.
+    /// Output lines that share one origin.
     package struct OutputPart: Hashable, Sendable {
         package let lines: [String]
         package let origin: Origin
@@ -75,7 +75,7 @@ package struct CommandRecord: Hashable, Sendable {
         ownEffects.compactMap { if case .run(let run) = $0.action { run } else { nil } }
     }
 
-    /// The ids in the `History` of the writes to objects by the command, and by clients outside.
+    /// The `History` ids of the object writes that the command and outside clients have made.
     package var writes: [Int] {
         (ownEffects + effects.filter(\.isFromOutside)).compactMap {
             if case .change(.object(let id)) = $0.action { id } else { nil }
@@ -94,7 +94,7 @@ package struct CommandRecord: Hashable, Sendable {
         }
     }
 
-    /// False if the command has only read.
+    /// Whether the command may have changed anything. False if the command has only read data.
     package var mayHaveChanged: Bool {
         hasActed || runs.contains { $0.kind == .waits }
     }
@@ -103,7 +103,7 @@ package struct CommandRecord: Hashable, Sendable {
         !isComplete || hasStored || hasWrittenEvents || runs.contains { $0.kind == .acts }
     }
 
-    /// Whether the command has written Events, judged by its requests: the `History` omits them.
+    /// Whether the command has written Events. This is inferred from its requests, because the `History` omits Events.
     private var hasWrittenEvents: Bool {
         ownEffects.contains { effect in
             guard case .request(let request) = effect.action else { return false }

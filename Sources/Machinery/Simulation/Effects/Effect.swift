@@ -4,9 +4,9 @@ package struct Effect: Hashable, Sendable {
     package let command: Int
     /// The host name of the machine or pod on which the program ran.
     package let host: String
-    /// The container in which it ran; nil on a host.
+    /// The container in which the program ran; nil if it ran on a host.
     package internal(set) var container: RunPlace.Container?
-    /// The program that did it: `kubectl`.
+    /// The program that caused the effect, such as `kubectl`.
     package let program: String
     /// The subcommand that the program has parsed from its arguments: `rollout/undo`.
     package internal(set) var subcommand = ""
@@ -15,9 +15,9 @@ package struct Effect: Hashable, Sendable {
     package let action: Action
     /// The result of `EffectLog.circumstances` when the program started.
     package internal(set) var circumstances: [String] = []
-    /// Which command of the typed line was running, counted from 0: in `a; b | c`, 1 for both `b` and `c`.
+    /// The index of the running command in the typed line, starting at 0. In `a; b | c`, both `b` and `c` have index 1.
     var position = 0
-    /// Whether an outside client caused the effect, and not a typed command.
+    /// Whether the effect was caused by an outside client rather than by a typed command.
     package internal(set) var isFromOutside = false
 
     package init(command: Int, host: String, program: String, _ action: Action) {
@@ -34,7 +34,7 @@ package struct Effect: Hashable, Sendable {
         case http(WebRequest)
         /// `method` is gRPC's, such as `KV/Put`; `key` and `value` are empty if the call has none.
         case etcd(method: String, key: String, value: String, endpoint: String, Outcome)
-        /// `to` is the address and port as the program dialled them.
+        /// `to` is the address and port that the program dialled.
         case connection(to: String, Outcome)
         case lookup(name: String, Outcome)
         case read(Reading)
@@ -49,9 +49,9 @@ package struct Effect: Hashable, Sendable {
         /// The arguments after expanding aliases, variables and globs. The first is the program's
         /// name.
         package let arguments: [String]
-        /// False if the arguments hold something that was read from a file or from the cluster.
+        /// Whether the user typed the arguments. False if they contain text read from a file or from the cluster.
         package let areTyped: Bool
-        /// Whether the kernel refused the file, because it is not a program for this machine.
+        /// Whether the kernel refused to run the file, because it is not a program for this machine.
         package internal(set) var isRefused = false
     }
 
@@ -71,16 +71,16 @@ package struct Effect: Hashable, Sendable {
         package var status = 0
         /// The stage that refused the request; nil if it succeeded.
         package var refusedBy: Station?
-        /// The host on which `kubectl proxy` passed the request on.
+        /// The host of the `kubectl proxy` that forwarded the request.
         package var proxy: String?
         /// Whether the program checked the server's certificate.
         package var isVerified = false
         package var isDryRun = false
         /// The start of the request body, as text.
         package var body = ""
-        /// The objects that were read or written, as `NAMESPACE/NAME` or `NAME`. For a watch, its initial objects.
+        /// The objects that were read or written, as `NAMESPACE/NAME` or `NAME`. A watch lists its initial objects.
         package var objects: [String] = []
-        /// `ADDRESS:PORT` of the API server that answered, and of any load balancer in front of it.
+        /// The `ADDRESS:PORT` of the API server that answered, and of any load balancer in front of that server.
         package var servers: [String] = []
 
         package init() {}
@@ -107,7 +107,7 @@ package struct Effect: Hashable, Sendable {
         package init() {}
     }
 
-    /// How much of a request's body an effect keeps. Unit: bytes.
+    /// The most bytes of a request body that an effect keeps.
     package static let keptBody = 32_768
 
     /// The stages of the API server that can refuse a request.
@@ -136,20 +136,20 @@ package struct Effect: Hashable, Sendable {
         /// The id of the write in the `History`.
         case object(write: Int)
         case file
-        /// A change to the terminal's shell: to a variable or a job, or a switch to another shell.
+        /// A change in the terminal's shell: a variable or a job changed, or the terminal switched to another shell.
         case shell
     }
 }
 
-/// Classifies a program by where its output comes from, and whether it reports its changes.
+/// Classifies a program by where its output comes from, and by whether the program reports its changes.
 package enum ProgramKind: Hashable, Sendable {
     /// Prints only what it computes from its arguments, its input and the files that it reads.
     case text
-    /// Like `text`, and its arguments only select lines: `grep`.
+    /// Like `text`, but the program's arguments only select lines, as with `grep`.
     case selects
-    /// Runs other programs, which report for themselves: `sh`, `xargs`.
+    /// The program runs other programs, which report their own effects: `sh`, `xargs`.
     case launches
-    /// Reads the machine or the cluster, and changes nothing without reporting it.
+    /// Reads the machine or the cluster, and reports every change that it makes.
     case looks
     /// Only lets time pass: `sleep`.
     case waits

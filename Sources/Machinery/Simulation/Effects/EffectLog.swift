@@ -8,12 +8,12 @@ package final class EffectLog: Sendable {
         var isComplete = true
         /// The first command that was typed since the last `take`.
         var first: (command: Int, host: String)?
-        /// How many commands of typed lines have begun since then.
+        /// The number of commands in typed lines that have started since the last `take`.
         var commands = 0
         var runs = 0
         var liveRuns: Set<Int> = []
         var fileEffects = 0
-        /// For each repeated effect, the number of `effects` and of repetitions before its last occurrence.
+        /// For each repeated effect, how many distinct effects and how many repetitions preceded its last occurrence.
         var repeats: [Effect: (place: Int, count: Int)] = [:]
         var repeatCount = 0
 
@@ -29,8 +29,8 @@ package final class EffectLog: Sendable {
     /// The commands that wait for a container to start, by the pod's uid and the container's name.
     private let awaited: Confined<[[String]: TypedWork]>
 
-    /// Describes the present moment as `FIELD=VALUE` lines, such as `leader=etcd1`. Goals are
-    /// checked at the end of the line, when a later command may have changed this state.
+    /// Describes the present moment as `FIELD=VALUE` lines, such as `leader=etcd1`. Effects store these lines because
+    /// goals are checked only after the whole typed line, when the state may have changed.
     package let circumstances: Confined<(@Sendable () -> [String])?>
 
     init(executor: SimulationExecutor) {
@@ -39,8 +39,8 @@ package final class EffectLog: Sendable {
         circumstances = Confined(executor, nil)
     }
 
-    /// Runs `body`, in which the current command waits for a container that it has requested and
-    /// shows its output. The container's actions then count as effects of the typed command.
+    /// Runs `body`, in which the current command waits for a container that it requested, and shows that container's
+    /// output. The container's actions are then recorded as effects of the typed command.
     package func awaiting<Result, Failure>(
         container: String, ofPod uid: String, _ body: () async throws(Failure) -> Result
     ) async throws(Failure) -> Result {
@@ -49,7 +49,7 @@ package final class EffectLog: Sendable {
         return try await body()
     }
 
-    /// Runs `body`, which starts a container's process, as the work of the command that waits for it.
+    /// Runs `body`, which starts a container's process. That work belongs to the command that awaits the container.
     package func starting<Result>(container: String, ofPod uid: String, _ body: () -> Result)
         -> Result
     {
@@ -57,7 +57,7 @@ package final class EffectLog: Sendable {
         return TypedWork.$current.withValue(work, operation: body)
     }
 
-    /// What has happened since the last call.
+    /// Returns the effects that were collected since the last call.
     package func take() -> CommandRecord {
         let next = State(runs: state.value.runs, liveRuns: state.value.liveRuns)
         let taken = exchange(&state.value, with: next)

@@ -10,14 +10,14 @@ package enum Gap: Hashable, Sendable {
     case image(String)
     /// A setting of `owner` that is accepted and has no effect.
     case setting(String, owner: String)
-    /// A simplified replacement was used. That rarely matters, so only a failed `check` and `lint` report it.
+    /// A simplified replacement was used. This rarely matters, so only `lint` and a failed `check` report it.
     case standIn(String)
 }
 
-/// All gaps that a cluster has hit, no matter which program hit them or where its messages went.
+/// All gaps that programs in a cluster have encountered, regardless of where the programs' messages went.
 ///
-/// A gap has one entry per script that has hit it, no matter how often. Beyond `mostEntries`, the
-/// oldest entry is dropped.
+/// The log has one entry for each combination of gap and script, however often the gap recurs. If the log exceeds
+/// `mostEntries`, the oldest entry is dropped.
 package final class GapLog: Sendable {
     /// A line of a scenario's script.
     package struct Place: Hashable, Sendable {
@@ -35,19 +35,19 @@ package final class GapLog: Sendable {
         package let gap: Gap
         /// The name of the machine or pod; empty if it is not known.
         package let host: String
-        /// Nil unless the gap occurred in a scenario's script, or in a program that it started.
+        /// The script line, if the gap occurred in a scenario's script or in a program that the script started.
         package let place: Place?
     }
 
-    /// Wraps a function that returns a script's current line. Swift 6.3.1 crashes when it optimizes
-    /// the binding of a task-local value that is a bare function.
+    /// Wraps a function that returns a script's current line. Without the wrapper, Swift 6.3.1 crashes when it
+    /// optimizes the binding of a function as a task-local value.
     package struct Script: Sendable {
         let place: @Sendable () -> Place
 
         package init(place: @escaping @Sendable () -> Place) { self.place = place }
     }
 
-    /// The script for which the current task works.
+    /// The script to which the current task belongs.
     @TaskLocal package static var script: Script?
 
     /// Every refusal contains these words, which identify it on a program's standard error.
@@ -64,7 +64,7 @@ package final class GapLog: Sendable {
     /// The current position in the log, to pass to `entries(since:)`.
     package var mark: Int { state.value.count }
 
-    /// The gaps that have occurred since `mark`, including repeated ones. Order: by first occurrence.
+    /// The gaps that have occurred or recurred since `mark`, in the order of their first occurrence.
     package func entries(since mark: Int = 0) -> [Entry] {
         state.value.entries.filter { $0.mark >= mark }.map(\.entry)
     }

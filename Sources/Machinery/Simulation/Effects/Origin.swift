@@ -4,9 +4,9 @@
 /// kubectl get pods > a; ls; grep web a     what grep prints comes from grep and kubectl, but not from ls
 /// ```
 package struct Origin: Hashable, Sendable {
-    /// Whether all of the text was computed from typed text alone.
+    /// Whether all of the text was computed only from what the user typed.
     package internal(set) var isInvented: Bool
-    /// The runs of programs (`TypedWork.run`) that it has passed through.
+    /// The program runs (`TypedWork.run`) that the text has passed through.
     package private(set) var runs: Set<Int> = []
 
     /// The origin of text that no typed command has written.
@@ -14,7 +14,7 @@ package struct Origin: Hashable, Sendable {
     /// The origin of empty text.
     package static let nothing = Origin(isInvented: true)
 
-    /// Beyond this limit the oldest run is dropped, so that a loop does not slow down. Unit: runs.
+    /// The most runs that an origin keeps. The oldest run is dropped, so that shell loops do not get ever slower.
     private static let mostRuns = 64
 
     /// Merges `other` into this origin, for text that combines both.

@@ -11,12 +11,12 @@ package final class Passage: Sendable {
         var isAnswering = false
     }
 
-    /// A limit, because a task that a server starts may keep connecting forever. Unit: servers.
+    /// The most servers in a passage. The limit is needed because a server's task may keep connecting forever.
     private static let mostServers = 16
 
     @TaskLocal private static var current: Passage?
 
-    /// The servers of the passage that the current task serves.
+    /// The servers in the current task's passage.
     static var servers: [String] { current?.state.value.servers ?? [] }
 
     private let client: TypedWork
@@ -27,7 +27,7 @@ package final class Passage: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// The passage of a connection that the current task has opened to `server`; nil if no typed command has caused it.
+    /// Returns the passage for the current task's new connection to `server`; nil if no typed command caused it.
     package static func reaching(_ server: @autoclosure () -> String, in simulation: Simulation)
         -> Passage?
     {
@@ -53,7 +53,7 @@ package final class Passage: Sendable {
         }.get()
     }
 
-    /// Runs `body`, in which a web server answers a request. `exchange` describes the request with that answer.
+    /// Runs `body`, in which a web server answers a request. `exchange` turns the answer into a request record.
     package func answering<Answer>(
         _ body: () async -> Answer, as exchange: (Answer) -> Effect.WebRequest
     ) async -> Answer {

@@ -1,18 +1,18 @@
-/// The text that a command's programs have printed to any destination, or have read from files.
+/// All text that a command's programs printed to any destination or read from files.
 ///
 /// Use it to check whether a value existed before a filter changed or removed it.
 package struct PassedText: Hashable, Sendable {
     /// Where a text came from, and which run printed it.
     package struct Source: Hashable, Sendable {
         package let origin: Origin
-        /// The run that has printed it; nil if it was read from a file.
+        /// The run that printed the text; nil if the text was read from a file.
         package let writer: Int?
     }
 
     /// Text with one source.
     package struct Part: Hashable, Sendable {
         package let source: Source
-        /// The `Effect.position` at that time.
+        /// The `Effect.position` at the time when the text was printed or read.
         let position: Int
         package fileprivate(set) var bytes: [UInt8]
     }
@@ -22,7 +22,7 @@ package struct PassedText: Hashable, Sendable {
     /// The most parts that are kept for one command.
     private static let mostParts = 2000
 
-    /// Order: as they were printed or read.
+    /// The parts, in the order in which they were printed or read.
     package private(set) var parts: [Part] = []
     private var size = 0
     /// The origin of the text that exceeded the limits; nil if all text was kept.
@@ -43,10 +43,10 @@ package struct PassedText: Hashable, Sendable {
         }
     }
 
-    /// Leaves only the text of the line's command at `position`.
+    /// Keeps only the text of the command at `position` in the typed line.
     mutating func keep(position: Int) { parts.removeAll { $0.position != position } }
 
-    /// The text whose source `fits`, without text that was computed from typed text alone.
+    /// The text whose source satisfies `fits`. Text that was computed from typed text alone is left out.
     ///
     /// The text of each program, and of each file, begins on a new line, even if the previous text
     /// has no final newline.

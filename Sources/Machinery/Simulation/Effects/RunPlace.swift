@@ -1,4 +1,4 @@
-/// Where a program runs. A host name alone does not tell that, because a pod can have any host name.
+/// Where a program runs. A host name is not enough, because a pod can have any host name.
 package struct RunPlace: Hashable, Sendable {
     package let hostname: String
     /// Nil on a host.

@@ -1,4 +1,4 @@
-/// What typed commands have lately sent over the network, with the details that `why` and `draw` show.
+/// The recent network traffic of typed commands, with the details that `why` and `draw` show.
 ///
 /// Goals read the `EffectLog`, which has each effect once and is emptied after each command. The
 /// trail keeps the latest `Defaults.trailEntries` events in their order.
@@ -14,7 +14,7 @@ package final class Trail: Sendable {
         /// The host name of the machine or pod on which the program ran.
         package let host: String
         package let program: String
-        /// Entries of the `History` with a lower id happened before it.
+        /// `History` entries with an id below this one happened before the event.
         package let historyMark: Int
         package let event: Event
     }
@@ -27,7 +27,7 @@ package final class Trail: Sendable {
         case noAnswer(String)
         /// The network's `Journey` of a connection's first packet, or of a datagram.
         case packet(any Sendable)
-        /// `address` is nil unless the answer had one.
+        /// A name lookup. `address` is nil if the answer had no address.
         case lookup(name: String, address: String?, Effect.Outcome)
         /// The program has rejected a server's certificate, with this error message.
         case distrust(String)
@@ -44,13 +44,13 @@ package final class Trail: Sendable {
         added = Confined(executor, 0)
     }
 
-    /// Order: oldest first.
+    /// The entries, oldest first.
     package var entries: [Entry] { kept.value }
 
     /// The total number of entries ever added.
     package var addedCount: Int { added.value }
 
-    /// All entries of each run that has added an entry since `addedCount` was `count`. Order: oldest first.
+    /// Finds the runs that added an entry since `addedCount` was `count`, and returns all their entries, oldest first.
     package func entries(ofRunsSince count: Int) -> [Entry] {
         let runs = Set(entries.suffix(addedCount - count).map(\.run))
         return entries.filter { runs.contains($0.run) }

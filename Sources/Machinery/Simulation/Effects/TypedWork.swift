@@ -2,8 +2,8 @@ import Synchronization
 
 /// Marks a task that works for a typed command. Its effects go to the simulation's `EffectLog`.
 ///
-/// It also tracks the `Origin` of output. Work is *informed* once it has read data that the learner
-/// did not type. Pipes, files and variables pass that status on.
+/// It also tracks the `Origin` of output. Work is *informed* once it has read data that the learner did not type. Work
+/// also becomes informed if it reads a pipe, file or variable that informed work wrote.
 ///
 /// ```
 /// IP=$(kubectl get ...); echo $IP      kubectl looks, so the variable and echo are informed
@@ -28,7 +28,7 @@ package struct TypedWork: Sendable {
     package private(set) var run = 0
     /// The host of the proxy that has passed the work on.
     package private(set) var proxy: String?
-    /// The servers that a directly delivered message has passed; nil for a request over a connection.
+    /// For a message delivered without a connection, the servers that it passed through; otherwise nil.
     private var messageRoute: [String]?
     /// Whether the API server is doing the work. Its calls are not effects of the command.
     package private(set) var isInServer = false
@@ -45,8 +45,8 @@ package struct TypedWork: Sendable {
         let origin: Locked<Origin>
         let isVerified = Atomic(false)
         let subcommand = Locked("")
-        /// The run to which reads are attributed; 0 until a shell reads something for a command
-        /// that has not started yet.
+        /// The run to which reads are attributed. Before the command starts, the value is 0. The shell sets it when it
+        /// first reads something on the command's behalf.
         let reader = Atomic(0)
 
         init(_ origin: Origin) { self.origin = Locked(origin) }
@@ -77,7 +77,7 @@ package struct TypedWork: Sendable {
 
     // MARK: - Effects
 
-    /// The current work; nil inside the API server or a proxy, whose actions are not effects.
+    /// The current work. Nil inside the API server or a proxy, because their actions are not recorded as effects.
     static var own: TypedWork? {
         guard let work = current, !work.isInServer, !work.isRelayed else { return nil }
         return work
@@ -124,7 +124,7 @@ package struct TypedWork: Sendable {
         work.log.replace(before, with: work.effect(.run(start)), by: work.run)
     }
 
-    /// Records that the current task has read a file or a variable, which is then a source of its later output.
+    /// Records that the current task has read a file or a variable. The task's later output has this read as a source.
     package static func noteRead(_ reading: @autoclosure () -> Effect.Reading) {
         guard let work = own else { return }
         if work.knowledge.reader.load(ordering: .relaxed) == 0 {
@@ -169,7 +169,7 @@ package struct TypedWork: Sendable {
     /// The origin of everything that the work has read.
     package var known: Origin { knowledge.origin.withLock { $0 } }
 
-    /// The origin of what the current task writes.
+    /// The origin of the text that the current task writes.
     package static var origin: Origin {
         guard let work = current else { return .world }
         var origin = work.known
@@ -191,14 +191,14 @@ package struct TypedWork: Sendable {
     /// Records that the work has read text from `origin`.
     package func learn(from origin: Origin) {
         var origin = origin
-        // What kubectl reads for itself must not inform a program that it starts in a pod.
+        // If kubectl reads data for its own use and then starts a program in a pod, that program is not informed.
         if readsStateItself { origin.isInvented = true }
         knowledge.origin.withLock { $0.add(origin) }
     }
 
     // MARK: - Scopes
 
-    /// Runs one simple command of a shell. What it reads does not inform the commands after it.
+    /// Runs one simple shell command. Later commands are not informed by the data that this command reads.
     package static func simpleCommand<Result>(_ body: () async throws -> Result) async rethrows
         -> Result
     {
@@ -240,7 +240,7 @@ package struct TypedWork: Sendable {
         return result
     }
 
-    /// Serves a connection that `client` has opened, as a proxy on the host `proxy` if that is given.
+    /// Serves a connection that `client` has opened. If `proxy` is set, the server is a proxy on that host.
     package static func serving<Result>(
         _ client: TypedWork?, asProxyOn proxy: String? = nil, _ body: () async -> Result
     ) async -> Result {
@@ -258,7 +258,7 @@ package struct TypedWork: Sendable {
         return await $current.withValue(work) { await body() }
     }
 
-    /// Runs `body`, in which the last of `servers` answers a message that was delivered without a connection.
+    /// Runs `body`, which handles a message sent without a connection. `servers` is its route, and the last server answers.
     package static func delivering<Result>(
         through servers: @autoclosure () -> [String], _ body: () async -> Result
     ) async -> Result {
@@ -278,7 +278,7 @@ package struct TypedWork: Sendable {
         return await Self.$current.withValue(work) { await body() }
     }
 
-    /// Runs `body` as the machine's own work, so that it has no effects for the typed command.
+    /// Runs `body` as the machine's own work, so that its actions are not recorded as effects of the typed command.
     package static func apart<Result, Failure>(_ body: () throws(Failure) -> Result)
         throws(Failure) -> Result
     {

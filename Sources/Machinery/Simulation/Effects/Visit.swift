@@ -23,8 +23,8 @@ package struct Visit: Sendable {
         }
     }
 
-    /// The program in a user agent: `kubectl` for `kubectl/v1.36.4 (linux/amd64)`. A generated
-    /// library names its language last: `OpenAPI-Generator/37.0.0/python`.
+    /// Extracts the program from a user agent: `kubectl` from `kubectl/v1.36.4 (linux/amd64)`. A generated library puts
+    /// its language last, as in `OpenAPI-Generator/37.0.0/python`.
     private static func program(_ userAgent: String) -> String {
         let parts = userAgent.prefix { $0 != " " }.lowercased().split(separator: "/")
         return String((parts.first == "openapi-generator" ? parts.last : parts.first) ?? "client")

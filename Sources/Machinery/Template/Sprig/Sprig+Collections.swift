@@ -46,7 +46,7 @@ extension Sprig {
                     .list(Array(items[$0...].prefix(size)))
                 })
         }
-        // Sprig's `slice` hides Go's, and takes only lists.
+        // Sprig's `slice` replaces Go's `slice`, and accepts only lists.
         all["slice"] = Function(1, orMore: true) {
             let items = try $0.list(0)
             let start = $0.values.count > 1 ? Self.whole($0[1]) : 0
@@ -58,7 +58,7 @@ extension Sprig {
         }
     }
 
-    /// Upstream: mergo. Without `overwrites`, a value of `target` that is empty, 0 or false counts as missing.
+    /// Upstream: mergo. Without `overwrites`, an empty, 0 or false value in `target` is treated as missing.
     private static func merge(
         _ source: TemplateMap, into target: TemplateMap, overwrites: Bool, _ run: TemplateRun
     ) throws {

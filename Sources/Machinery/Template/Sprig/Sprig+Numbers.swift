@@ -92,7 +92,7 @@ extension Sprig {
         }
     }
 
-    /// Sprig computes these in decimal, so `addf 0.1 0.2` is 0.3. Here the result is rounded to get the same digits.
+    /// Sprig does float arithmetic in decimal, so `addf 0.1 0.2` is 0.3. These functions round to get the same digits.
     private mutating func addFractions() {
         @Sendable func places(_ number: Double) -> Int {
             GoNumber.json(number).contains("e")

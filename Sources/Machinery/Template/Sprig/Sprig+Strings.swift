@@ -27,7 +27,7 @@ extension Sprig {
             : text.isEmpty ? [""] : text.parts(between: separator)
     }
 
-    /// This counts code points, because to Swift CR LF is one `Character`.
+    /// Trims by code points, because Swift treats CR LF as one `Character`.
     private static func trim(_ text: String, _ isCut: (Unicode.Scalar) -> Bool) -> String {
         String(
             String.UnicodeScalarView(
@@ -114,7 +114,7 @@ extension Sprig {
         }
     }
 
-    /// `fooBar baz` as `foo_bar_baz`, with `separator` between the words.
+    /// Joins the lowercased words with `separator`: `fooBar baz` becomes `foo_bar_baz`.
     private static func lowerWords(_ text: String, separator: String) -> String {
         let letters = Array(text)
         return letters.indices.map { index in

@@ -2,11 +2,11 @@ import API
 import Encoding
 package import Simulation
 
-/// The functions that Helm's charts use besides Go's own. Helm adds `lookup` and those for certificates.
+/// The functions that Helm charts use in addition to Go's built-in ones. Helm adds `lookup` and certificate functions.
 ///
 /// Upstream: Masterminds/sprig; helm pkg/engine funcs.go.
-/// Charts may name the functions for passwords' hashes and encryption, and `fromToml`, but a
-/// call is refused by name; so is a time zone other than UTC.
+/// Charts may mention `fromToml` and the password hashing and encryption functions, but a call to one of them is
+/// refused by name. A time zone other than UTC is also refused.
 package struct Sprig {
     typealias Function = TemplateFunction
 
@@ -34,7 +34,7 @@ package struct Sprig {
                 throw TemplateError("the function \(name) is not supported by Kubarium")
             }
         }
-        // The `must...` variants are aliases: here the plain functions also fail on an error.
+        // The `must...` variants are aliases, because in Kubarium the plain functions also fail on an error.
         let checked = """
             Append Push Prepend First Rest Last Initial Reverse Uniq Without Has Slice Chunk Compact Merge MergeOverwrite DeepCopy ToJson ToPrettyJson ToRawJson
             ToYaml ToToml RegexMatch RegexFindAll RegexFind RegexReplaceAll RegexReplaceAllLiteral RegexSplit DateModify ToDate

@@ -4,7 +4,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `bridge`: connects a namespace by a veth pair to a bridge on the host.
+/// `bridge`: uses a veth pair to connect a namespace to a bridge on the host.
 ///
 /// ```
 ///   eth0 10.22.0.2 ══ veth… ─┐
@@ -90,7 +90,7 @@ struct BridgePlugin: Plugin {
         if call.configuration["ipMasq"].bool == true { masquerade(address, call) }
     }
 
-    /// Rewrites the source of traffic that leaves the bridge's network to the host's address.
+    /// Uses the host's address as the source address of traffic that leaves the bridge's network.
     private func masquerade(_ address: InterfaceAddress, _ call: Invocation) {
         let rules = call.host.network.rules(of: call.host)
         let comment = Rule.Match.comment(call.ruleComment)

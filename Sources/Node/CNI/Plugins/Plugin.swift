@@ -133,7 +133,7 @@ private struct CalicoProgram: Plugin {
         return ["ips": .array(sandbox.network.addresses.map { ["address": .string("\($0)/32")] })]
     }
 
-    /// After a reboot the namespace is gone, and the address must still be freed.
+    /// After a reboot the namespace is gone, but the address must still be freed.
     func delete(_ call: Invocation) async {
         await calico.detach(attachment(call, (try? call.namespace()) ?? call.host))
     }

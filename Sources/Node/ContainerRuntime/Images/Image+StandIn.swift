@@ -4,7 +4,7 @@ package import Userland
 extension Image {
     private static let standInLabel = "kubarium.stand-in"
 
-    /// Whether a `StandInServer` runs instead of the command in containers of this image.
+    /// Whether containers of this image run a `StandInServer` instead of their command.
     ///
     /// The flag is an image label, so archives, data folders and derived images keep it.
     package var isStandIn: Bool {
@@ -17,8 +17,8 @@ extension Image {
 }
 
 extension ImageRegistry {
-    /// Adds a stand-in image called `name`. It has a shell, and listens on `ports` and on the ports
-    /// that its pod declares.
+    /// Adds a stand-in image called `name`. The image has a shell. Its server listens on `ports` and on the ports that
+    /// the pod declares.
     package func addStandIn(_ name: ImageReference, ports: [Int], habits: StandInHabits) {
         guard var model = ImageReference("alpine").flatMap(builtInImage) else { return }
         model.isStandIn = true

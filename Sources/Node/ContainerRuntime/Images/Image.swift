@@ -7,20 +7,20 @@ package struct Image: Sendable {
     package var reference: ImageReference
     /// The image's digest: `sha256:` and 64 hexadecimal digits.
     package var digest: String
-    /// The download size. Unit: bytes.
+    /// The download size, in bytes.
     package var sizeBytes: Int
     package var config: Config
-    /// Shared by all containers of the image. A container copies a file when it changes the file.
+    /// The files, which all containers of the image share. A container copies a file only to change it.
     package var files: FileSystem
     /// The built-in image that this image is based on. A built-in image is its own base.
     package var base: ImageReference?
-    /// The Dockerfile instructions that built the image; empty for a built-in image. Order: oldest first.
+    /// The Dockerfile instructions that built the image, oldest first; empty for a built-in image.
     package var history: [Step] = []
 
     /// One instruction of a Dockerfile, as `docker history` shows it.
     package struct Step: Sendable {
         package let instruction: String
-        /// The size of the files that the instruction wrote. Unit: bytes.
+        /// The size of the files that the instruction wrote, in bytes.
         package let sizeBytes: Int
 
         package init(instruction: String, sizeBytes: Int) {

@@ -38,7 +38,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
         return first.hasPart(".") || first.hasPart(":") || first == "localhost"
     }
 
-    /// The error message that distribution's parser gives for an invalid image name.
+    /// The error message that the `distribution` library's parser gives for an invalid image name.
     package static func mistake(in text: String) -> String {
         var parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         if namesRegistry(parts) {

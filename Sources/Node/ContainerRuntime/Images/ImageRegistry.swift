@@ -7,7 +7,7 @@ package final class ImageRegistry: ImageStore {
     private struct State {
         /// The images by repository, and then by tag.
         var repositories: [String: [String: Image]] = [:]
-        /// `registered` holds the built-in images of `repositories`; `stored` holds those that users added.
+        /// The images in `repositories`, split into built-in images (`registered`) and users' images (`stored`).
         var registered: [ImageReference: Image] = [:]
         var stored: [ImageReference: Image] = [:]
         var changeCount = 0

@@ -6,8 +6,8 @@ package import Userland
 
 /// The types of the Container Runtime Interface (CRI), between a kubelet and its runtime.
 ///
-/// Upstream: kubernetes staging/src/k8s.io/cri-api `runtime.v1`. Mounts name file systems of the
-/// simulation instead of paths of the host.
+/// Upstream: kubernetes staging/src/k8s.io/cri-api `runtime.v1`. A mount refers to a simulated file system instead of a
+/// host path.
 package enum CRI {
     /// An error from the runtime: a gRPC code and a message.
     package struct Failure: Error, Hashable, Sendable, CustomStringConvertible {
@@ -36,7 +36,7 @@ package enum CRI {
         package var name: String
         package var namespace: String
         package var uid: String
-        /// How many sandboxes were created for this pod before this one.
+        /// How many earlier sandboxes were created for the pod.
         package var attempt = 0
         package var hostname: String
         /// The text of `/etc/resolv.conf`.
@@ -81,7 +81,7 @@ package enum CRI {
         /// The device name that `mount` and `df` show.
         package var device: String
         package var type: String
-        /// The size limit; nil if only the device limits the size. Unit: bytes.
+        /// The size limit in bytes; nil if only the device limits the size.
         package var sizeBytes: Int?
 
         package init(
@@ -99,7 +99,7 @@ package enum CRI {
 
     package struct ContainerConfig: Sendable {
         package var name: String
-        /// How many containers with this name were created in the pod before this one.
+        /// How many earlier containers with this name were created in the pod.
         package var attempt = 0
         /// The name of the image, which must already be on the node.
         package var image: String
@@ -123,7 +123,7 @@ package enum CRI {
         /// A signal name such as `SIGUSR1`; nil to use the image's stop signal.
         package var stopSignal: String?
         package var terminationMessagePath = ""
-        /// Whether the end of the log is used if the container fails without a termination message.
+        /// Whether the end of the log serves as the termination message if the container fails without writing one.
         package var fallsBackToLog = false
         /// The ID of another container whose PID namespace this container joins.
         package var target: String?
@@ -140,15 +140,15 @@ package enum CRI {
 
     /// The CPU and memory settings of a container's cgroup.
     package struct Resources: Hashable, Sendable {
-        /// The CPU that is guaranteed when containers compete. Unit: thousandths of a CPU.
+        /// The CPU that is guaranteed when containers compete, in thousandths of a CPU.
         package var cpuRequestMilli = 0
-        /// The CPU limit; 0 means no limit, as it does for `memoryLimit`. Unit: thousandths of a CPU.
+        /// The CPU limit in thousandths of a CPU. Here and in `memoryLimit`, 0 means no limit.
         package var cpuLimitMilli = 0
-        /// Unit: bytes.
+        /// The memory limit in bytes.
         package var memoryLimit = 0
-        /// From -1000 to 1000. When memory runs out, the kernel kills higher scores first.
+        /// The OOM score, from -1000 to 1000. When memory runs out, the process with the highest score dies first.
         package var outOfMemoryScore = 0
-        /// Nil if the pod has no `spec.resources`.
+        /// The pod-level resources; nil if the pod has no `spec.resources`.
         package var pod: PodResources?
 
         package init() {}
@@ -210,7 +210,7 @@ package enum CRI {
     package struct Usage: Sendable {
         /// The CPU time that the container has used since it started.
         package var cpuSeconds: Double
-        /// Unit: bytes.
+        /// The container's working set, in bytes.
         package var workingSetBytes: Int
     }
 

@@ -90,7 +90,7 @@ package final class ContainerConsole: Sendable {
     }
 }
 
-/// The terminal of a container; clients attach to it and detach from it.
+/// A container's terminal, which clients can attach to and detach from.
 package final class ConsoleTerminal: ShellTerminal, Sendable {
     private struct State {
         var seat: (any Terminal)?
@@ -112,7 +112,7 @@ package final class ConsoleTerminal: ShellTerminal, Sendable {
 
     package var size: TerminalSize { state.value.seat?.size ?? TerminalSize() }
 
-    /// The shell that runs on this terminal, if any; available to a client that attaches.
+    /// The shell that runs on this terminal, if any. An attached client's terminal gets the same shell.
     package var shell: ShellSession? {
         get { state.value.shell }
         set {

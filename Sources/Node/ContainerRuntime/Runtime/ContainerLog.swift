@@ -33,7 +33,7 @@ package final class ContainerLog: Sendable {
         var partial: [Stream: Entry] = [:]
         var isClosed = false
         var origin = Origin.world
-        /// The first `written` entries, formatted as the content of the log file.
+        /// The cached content of the log file. `written` says how many entries have been formatted so far.
         var file = [UInt8]()
         /// The number of entries that `file` contains.
         var written = 0
@@ -41,7 +41,7 @@ package final class ContainerLog: Sendable {
     private let simulation: Simulation
     private let state: Confined<State>
     private let readers: WaitQueue
-    /// Counts the entries of all logs of a node.
+    /// A shared counter of the entries in all logs of the node.
     private let entryCount: Confined<Int>?
 
     init(_ simulation: Simulation, entryCount: Confined<Int>?) {
@@ -51,7 +51,7 @@ package final class ContainerLog: Sendable {
         readers = WaitQueue(simulation)
     }
 
-    /// The number that the next entry will get. A reader that follows the log continues there.
+    /// The number that the next entry will get. A reader that follows the log continues at this number.
     package var end: Int { state.value.dropped + state.value.entries.count }
 
     /// The number of the oldest entry that the log still has.
@@ -63,22 +63,22 @@ package final class ContainerLog: Sendable {
     /// Whether the container has exited, so that no more entries will be added.
     package var isClosed: Bool { state.value.isClosed }
 
-    /// Records which programs, started by typed commands, have written to the log.
+    /// Records which programs have written to the log on behalf of typed commands.
     package var origin: Origin { state.value.origin }
 
-    /// The entries from number `start` onward that have not been dropped.
+    /// The retained entries whose number is at least `start`.
     package func entries(from start: Int = 0) -> ArraySlice<Entry> {
         state.value.entries[min(max(start - state.value.dropped, 0), state.value.entries.count)...]
     }
 
-    /// The log file, with the `line` of each entry. A collector reads it often, so each line is formatted only once.
+    /// The content of the log file. Each entry is formatted only once, because a log collector reads the file often.
     var file: [UInt8] {
         for entry in state.value.entries[state.value.written...] { state.value.file += entry.line }
         state.value.written = state.value.entries.count
         return state.value.file
     }
 
-    /// Adds the entries that were stored as `lines` before a reboot; skips lines of another format.
+    /// Restores the entries from `lines`, which were stored before a reboot. Skips lines in any other format.
     package func restore(_ lines: [UInt8]) {
         for line in lines.split(separator: UInt8(ascii: "\n")) {
             let parts = line.split(

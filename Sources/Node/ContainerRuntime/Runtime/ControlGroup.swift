@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// The files under `/sys/fs/cgroup` that show a container its own limits and their effects.
+/// The files under `/sys/fs/cgroup` that report a container's limits and the effects of those limits.
 ///
 /// Upstream: Linux `Documentation/admin-guide/cgroup-v2.rst`; runc's conversion of CPU shares.
 enum ControlGroup {

@@ -21,7 +21,7 @@ package struct PodAttachment: Sendable {
     package var network: NetworkNamespace
     package var portMappings: [HostPortMapping] = []
 
-    /// `network` is the network namespace of the sandbox of the pod `podName`.
+    /// `network` is the sandbox's network namespace, and `podName` identifies the sandbox's pod.
     package init(
         sandboxID: String, podName: String, podNamespace: String, network: NetworkNamespace
     ) {

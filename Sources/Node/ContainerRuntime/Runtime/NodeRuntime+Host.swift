@@ -23,7 +23,7 @@ extension NodeRuntime {
     /// The main process of a running container.
     package func mainProcess(of id: String) -> RunningProcess? { container(id)?.main }
 
-    /// The last operation that the container's security settings denied to a server in the container.
+    /// The server's most recent operation that was denied by the container's security settings.
     package func denial(of id: String) -> Denial? { container(id)?.machine?.denial.value }
 
     package func diskUsage(_ id: String) -> Int {

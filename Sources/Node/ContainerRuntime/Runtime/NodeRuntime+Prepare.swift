@@ -97,12 +97,12 @@ extension NodeRuntime {
         )
     }
 
-    /// Nil if the pod of the container `id` has no memory limit of its own.
+    /// The memory limit of the pod that runs the container `id`; nil if the pod has no pod-level limit.
     private func podMemory(of id: String) -> MemoryGroup.Pod? {
         guard let status = containerStatus(id), let limit = status.resources.pod?.memoryLimit,
             limit > 0
         else { return nil }
-        // Count only the newest run of each container: it includes the tmpfs files of earlier runs.
+        // Count only the newest run of each container, because its usage includes the tmpfs files of earlier runs.
         var names: Set<String> = []
         let newest = containers(ofPod: status.podUID).reversed().filter {
             names.insert($0.name).inserted
@@ -111,15 +111,15 @@ extension NodeRuntime {
             limit: limit, containers: newest.compactMap { container($0.id)?.machine })
     }
 
-    /// The lowest port that a non-root process may bind. Source: containerd's
-    /// `enable_unprivileged_ports`, which is on from 2.0 and does not apply to the host's network.
+    /// The lowest port that a non-root process may bind. Source: containerd's `enable_unprivileged_ports`, which is on
+    /// by default since containerd 2.0 and does not apply to the host's network.
     private func firstUnprivilegedPort(in sandbox: Sandbox) -> Int {
         let config = sandbox.status.config
         return config.sysctls[DeviceFiles.portSysctl].flatMap { Int($0) }
             ?? (config.usesHostNetwork || version.hasPrefix("1.") ? 1024 : 0)
     }
 
-    /// Makes the directories of the image's `VOLUME` writable, unless the pod mounts something there.
+    /// Makes each `VOLUME` directory of the image writable, unless the pod mounts something there.
     private func mountVolumes(of image: Image, _ config: CRI.ContainerConfig, in files: FileSystem)
         throws(FileError)
     {
@@ -152,7 +152,7 @@ extension NodeRuntime {
         return image.workingDirectory.isEmpty ? "/" : image.workingDirectory
     }
 
-    /// The variables in runc's order: those of the image, HOSTNAME, TERM, those of the pod, HOME.
+    /// The environment in runc's order: the image's variables, HOSTNAME, TERM, the pod's variables, and HOME.
     private func environment(
         _ config: CRI.ContainerConfig, _ image: Image.Config, hostname: String, home: String
     ) -> Environment {
@@ -194,7 +194,7 @@ extension NodeRuntime {
                 sandbox.files, from: "/shm", at: "/dev/shm", device: "shm", type: "tmpfs",
                 isNoExec: true, sizeBytes: Defaults.sharedMemoryBytes)
         }
-        // A mount at /a must come before one at /a/b, whatever the pod's order.
+        // Mount /a before /a/b, regardless of their order in the pod's spec.
         for mount in config.mounts.sorted(by: { depth($0) < depth($1) }) {
             try files.mount(
                 mount.source, from: mount.sourcePath, at: mount.containerPath, device: mount.device,

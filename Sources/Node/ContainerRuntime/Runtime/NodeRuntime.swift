@@ -4,7 +4,7 @@ package import PodNetwork
 package import Simulation
 import Userland
 
-/// The container runtime of one node: containerd and runc in one.
+/// The container runtime of one node: it does the work of both containerd and runc.
 ///
 /// ```
 ///   sandbox   ready ─────────────────────▶ not ready ──▶ (removed)
@@ -17,8 +17,7 @@ import Userland
 /// 2. A container writes to its own copy of the files; images never change.
 /// 3. The runtime outlives the kubelet: a restarted kubelet finds the containers unchanged.
 package final class NodeRuntime: RuntimeService, ImageStore {
-    /// The node's resources that the runtime uses, such as registry, programs, network and
-    /// hardware.
+    /// The parts of the node that the runtime uses, such as the registry, programs, network and hardware.
     package struct Configuration: Sendable {
         package var registry: ImageRegistry
         package var programs: ProgramCatalog
@@ -54,7 +53,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         var userNamespace = UserNamespace.host
     }
 
-    /// A class, because the kubelet reads the status often, and a struct would be copied whole.
+    /// This is a class because the kubelet reads the status often, and each read would copy a whole struct.
     final class Container {
         var status: CRI.ContainerStatus
         let config: CRI.ContainerConfig
@@ -86,7 +85,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
                 workingDirectory: workingDirectory)
         }
 
-        /// The idle container's memory usage, estimated from the image size. Unit: bytes.
+        /// The idle container's memory usage in bytes, estimated from the image size.
         var restingMemory: Int { image.sizeBytes / 24 + (1 << 19) }
     }
 
@@ -99,7 +98,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
     private struct State {
         var sandboxes = NameTable<Sandbox>()
         var containers = NameTable<Container>()
-        /// How often a container was added or removed.
+        /// How many times a container has been added or removed.
         var containersVersion = 0
         var pods: [String: PodIndex] = [:]
         var images: [ImageReference: Image] = [:] {
@@ -382,8 +381,8 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         state.value.sandboxes[container.status.sandboxID]?.status.config.sharesProcesses ?? false
     }
 
-    /// The content of the container's termination message file, at most 4096 bytes. If there is
-    /// none and the container failed, `fallsBackToLog` selects the end of the log instead.
+    /// The content of the container's termination message file, at most 4096 bytes. If a failed container wrote no
+    /// message and has `fallsBackToLog` set, returns the end of the log instead.
     private func terminationMessage(_ container: Container, exitCode: Int) -> String {
         let path = container.config.terminationMessagePath
         // Skip an unused mount: reading it would force the pod's lazily created volumes to be built.
@@ -410,7 +409,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         }
         _ = try? await main.wait()
         alarm.cancel()
-        // Let the task that watches the process record the exit. That task was woken before this one.
+        // The task that watches the process was woken first. Yield so that it can record the exit.
         await simulation.yield()
     }
 

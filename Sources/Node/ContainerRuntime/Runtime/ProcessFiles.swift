@@ -46,7 +46,7 @@ enum ProcessFiles {
         }
     }
 
-    /// Adds `/proc/1`. If process 1 belongs to another container, `root` is that container's root.
+    /// Adds `/proc/1`. If process 1 belongs to another container, `root` is that container's root directory.
     static func addFirst(
         arguments: [String], environment: Environment, root: FileSystem?, to proc: FileSystem
     ) throws(FileError) {

@@ -7,7 +7,7 @@ package import Simulation
 /// Upstream: kubernetes staging/src/k8s.io/cri-api pkg/apis/services.go RuntimeService and
 /// ImageManagerService. Implementation: `NodeRuntime`.
 package protocol RuntimeService: Sendable {
-    /// Whether the daemon answers. Containers keep running while it does not.
+    /// Whether the runtime daemon responds. Containers keep running while the daemon is down.
     var isServing: Bool { get }
     /// The reason why pods cannot get a network; nil if they can.
     var networkFailure: String? { get }
@@ -40,11 +40,11 @@ package protocol RuntimeService: Sendable {
     func containers(ofPod uid: String?) -> [CRI.ContainerStatus]
     func containerStatus(_ id: String) -> CRI.ContainerStatus?
     func usage(_ id: String) -> CRI.Usage?
-    /// The total memory that the running containers use when idle. Unit: bytes.
+    /// The total memory that the running containers use when idle, in bytes.
     var memoryInUse: Int { get }
-    /// The space that the container's writable layer uses on the `HostDisk`. Unit: bytes.
+    /// The space that the container's writable layer uses on the `HostDisk`, in bytes.
     func diskUsage(_ id: String) -> Int
-    /// The size of all files that the container has written, and of its log. Unit: bytes.
+    /// The combined size in bytes of the container's log and all files that the container has written.
     func writtenBytes(_ id: String) -> Int
 
     // MARK: Inside a container
@@ -57,7 +57,7 @@ package protocol RuntimeService: Sendable {
     func execSync(
         _ id: String, _ command: [String], timeout: Duration
     ) async throws(CRI.Failure) -> CRI.ExecResult
-    /// Whether the stand-in in this container has started; nil if the container runs a program of its own.
+    /// Whether the container's stand-in server has started; nil if the container does not run a stand-in.
     func isStandInUp(_ id: String) -> Bool?
     /// The standard streams of the container's main process.
     func console(_ id: String) throws(CRI.Failure) -> ContainerConsole

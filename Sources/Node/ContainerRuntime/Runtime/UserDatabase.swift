@@ -1,7 +1,7 @@
 import Encoding
 package import Machine
 
-/// The users that a container's `/etc/passwd` and `/etc/group` name.
+/// The users listed in a container's `/etc/passwd` and `/etc/group`.
 package struct UserDatabase {
     private let users: [[String]]
     private let groups: [[String]]
@@ -17,7 +17,7 @@ package struct UserDatabase {
 
     }
 
-    /// The user that an image's `USER` names: `""`, `name`, `12` or `12:34`; nil if unknown.
+    /// Resolves an image's `USER`, such as `""`, `name`, `12` or `12:34`; nil if unknown.
     package func user(_ text: String) -> SimulatedMachine.User? {
         if text.isEmpty || text == "root" { return .root }
         let parts = text.split(separator: ":", maxSplits: 1)

@@ -51,7 +51,7 @@ struct MongoCollection {
         case _ where link["arguments"] == nil: return result[name] ?? .null
         case "pretty", "toArray": return result
         case "count": return Value(count: items.count)
-        // Zero means no limit, and a negative limit counts as a positive one.
+        // Zero means no limit, and the sign of a negative limit is ignored.
         case "limit":
             let count = Int(clamping: (argument.int ?? 0).magnitude)
             return count == 0 ? result : .array(Array(items.prefix(count)))

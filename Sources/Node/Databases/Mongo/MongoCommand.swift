@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Reads the JavaScript that people type into MongoDB's shell: a chain of names and calls with literals.
+/// Reads the JavaScript that people type into MongoDB's shell: chained names and calls with literal arguments.
 ///
 /// Differs: `mongosh` runs `use`, `show` and chains such as `db.users.find({...}).sort({...})`, but no other
 /// JavaScript, aggregation or replica sets.

@@ -5,7 +5,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// `mongod`. It requires a login if environment variables defined a root user at its first start.
+/// `mongod`. Clients must log in if a root user was set through environment variables at the server's first start.
 struct MongoServer: Applet {
     static let usage = "[--port PORT] [--dbpath DIRECTORY] [--bind_ip ADDRESS] [--auth]"
 
@@ -21,7 +21,7 @@ struct MongoServer: Applet {
         try await DataServer(process: process, boundNames: process.flag("bind_ip")).serve(
             on: Int(process.flag("port").last ?? "") ?? 27017, ready: "Waiting for connections"
         ) { connection in
-            // With `--auth` and no users yet, only clients on the loopback address are accepted.
+            // With `--auth` and no users yet, the server accepts only clients on the loopback address.
             let isOpen =
                 !process.arguments.contains("--auth") || connection.remote.address.isLoopback
             return Session(

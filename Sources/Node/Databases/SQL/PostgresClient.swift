@@ -69,8 +69,8 @@ struct PostgresClient: DataClient {
         }
     }
 
-    /// Runs each `-c`, or a script. An error aborts only the current statement or `-c`, unless
-    /// ON_ERROR_STOP is set.
+    /// Runs either the `-c` commands or a script. Unless ON_ERROR_STOP is set, an error aborts only the current
+    /// statement or `-c` command.
     private func read(_ console: SQLConsole, _ options: Options, _ call: Call) async throws -> Int32
     {
         let stops = options.all("set").contains { $0 != "ON_ERROR_STOP=0" }
@@ -111,7 +111,7 @@ struct PostgresClient: DataClient {
         return 0
     }
 
-    /// The statements of one `-c` run in one transaction, unless they control transactions themselves.
+    /// Runs one `-c` command. Its statements share one transaction, unless they control transactions themselves.
     private func run(command: String, _ console: SQLConsole, _ options: Options, _ call: Call)
         async throws
     {

@@ -1,12 +1,12 @@
 import API
 import Encoding
 
-/// A column with its declared type. SQLite stores any value in any column, so the rows that a statement has written are rounded and checked afterwards.
+/// A column with its declared type. SQLite accepts any value, so rows are rounded and checked after each write.
 struct SQLColumn {
     let name: String
     /// The declared type in lower case, such as `varchar(20)`.
     let type: String
-    /// Whether the column is a primary key or auto-increments; its range is then not checked. The
+    /// Whether the column is a primary key or auto-increments. The range of such a column is not checked, because the
     /// translation for SQLite drops the declared size of an auto-increment column.
     let counts: Bool
 
@@ -35,7 +35,7 @@ struct SQLColumn {
         }
         if sizes.count == 2 { return (Int(sizes[0]), Int(sizes[1])) }
         guard base == "decimal" || base == "numeric" else { return nil }
-        // A stored table or a dump may say only `decimal unsigned`, because the size was dropped.
+        // Plain `decimal unsigned` has no limit, because a stored table or a dump may have lost the declared size.
         return sizes.first.map { (Int($0), 0) }
             ?? (dialect == .mySQL && type == base ? (10, 0) : nil)
     }
@@ -96,8 +96,8 @@ struct SQLColumn {
         return (type.contains("unsigned") ? 0..<2 * half : -half..<half).contains(number)
     }
 
-    /// Whether `text` may be a date. The real servers accept many formats, so this rejects only
-    /// words, and months or days that cannot exist.
+    /// Whether `text` may be a date. The real servers accept many formats, so this check rejects only two things:
+    /// words, and dates with an impossible month or day.
     private static func mayBeDate(_ text: String) -> Bool {
         let numbers = text.split { !$0.isNumber }.compactMap { Int($0) }
         guard numbers.count >= 3, numbers[0] > 31 else {
@@ -108,7 +108,7 @@ struct SQLColumn {
 }
 
 extension Double {
-    /// Moves the decimal point `places` to the right. A multiplication would turn 1.005 into 100.4999.
+    /// Shifts the decimal point right by `places` digits. Multiplying by 100 would turn 1.005 into 100.4999.
     fileprivate func shifted(by places: Int) -> Double {
         let (digits, exponent) = description.splitOnce("e") ?? (description, "0")
         return Double("\(digits)e\((Int(exponent) ?? 0) + places)") ?? self

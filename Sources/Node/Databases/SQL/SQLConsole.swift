@@ -11,7 +11,7 @@ final class SQLConsole {
     private(set) var isInTransaction = false
     /// The beginning of a statement whose `;` has not been read yet.
     private(set) var pending = ""
-    /// Whether the next line is data of a COPY.
+    /// Whether the next line is data for a COPY statement.
     private(set) var isCopying = false
 
     init(_ connection: Connection, _ dialect: SQLDialect, database: String) {
@@ -52,7 +52,7 @@ final class SQLConsole {
         if let missing = chosen.first(where: { !tables.map(\.first).contains($0) }) {
             throw DataError("\(call.name): Couldn't find table: \"\(missing)\"")
         }
-        // Turn off foreign key checks, because a table may refer to a table later in the dump.
+        // Turn off foreign key checks, because a table may refer to one that comes later in the dump.
         try await call.print(
             dialect == .mySQL
                 ? "SET FOREIGN_KEY_CHECKS = 0;" : "SET session_replication_role = replica;")

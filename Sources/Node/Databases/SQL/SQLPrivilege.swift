@@ -2,7 +2,7 @@ import API
 
 /// One privilege of one user or role, such as SELECT on the table `orders` of the database `shop`.
 struct SQLPrivilege: Equatable {
-    /// The wildcard for all databases, or for all tables of a database.
+    /// The wildcard that stands for all databases, or for all tables of a database.
     static let every = "*"
     /// Values of `table` for PostgreSQL objects that are not tables.
     static let onDatabase = "(database)"
@@ -12,7 +12,7 @@ struct SQLPrivilege: Equatable {
 
     /// The PostgreSQL role that every user is a member of.
     static let everyone = "public"
-    /// The privilege of the owner of a table in PostgreSQL. It includes all others.
+    /// The privilege that a table's owner has in PostgreSQL. It includes all other privileges.
     static let owner = "OWNER"
 
     /// PostgreSQL's USAGE on the sequences of a table's `SERIAL` columns. It is stored as a

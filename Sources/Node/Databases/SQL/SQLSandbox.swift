@@ -4,7 +4,7 @@ import Encoding
 import Simulation
 import Userland
 
-/// Runs a learner's SQL statement on an SQLite database in memory, which is loaded from a byte array.
+/// Runs a learner's SQL statement on an in-memory SQLite database that is loaded from a byte array.
 ///
 /// **Invariants**
 /// 1. No statement reaches a file: attaching is off, and the connection cannot open files.
@@ -13,7 +13,7 @@ import Userland
 /// 3. A statement is stopped after a fixed number of steps. `SQLTextSearch` bounds the functions
 ///    that can do much work in one step.
 /// 4. Temporary data is bounded for each connection. SQLite moves a temporary table to a file when
-///    it outgrows its cache (2 MB; 8 MB for sorting), and invariant 1 makes that fail.
+///    it outgrows its cache (2 MB; 8 MB for sorting), and that fails because no file can be opened.
 final class SQLSandbox {
     /// SQLite's own message.
     struct Failure: Error {
@@ -61,7 +61,7 @@ final class SQLSandbox {
     private(set) var writtenRows: [String: Set<Int>] = [:]
     /// The table accesses that SQLite reports while `tableUses` compiles a statement.
     private var reportedUses: [(use: TableUse, view: String?)] = []
-    /// The last number that `nextval` gave, by table and column.
+    /// The last number that `nextval` returned, by table and column.
     private var counters: [[String?]: Int] = [:]
 
     init(_ image: [UInt8], _ dialect: SQLDialect, functions: [String: Function]) throws {
@@ -225,7 +225,7 @@ final class SQLSandbox {
 
     private var failure: Failure { Failure(message: String(cString: sqlite3_errmsg(handle))) }
 
-    /// A `count` of -1 stands for any number of arguments.
+    /// Defines an SQL function that takes `count` arguments. A `count` of -1 allows any number.
     private func define(_ name: String, count: Int32 = -1, _ function: @escaping Function) {
         let box = Box(name, function)
         boxes.append(box)

@@ -62,8 +62,8 @@ struct SQLServer: Applet {
         return 0
     }
 
-    /// The error if MySQL is started with an option that version 8.4 removed and many tutorials
-    /// still use. MariaDB, whose versions begin at 10, is not affected.
+    /// The startup error for an option that MySQL 8.4 removed but many tutorials still use. MariaDB, whose version
+    /// numbers begin at 10, is not affected.
     private func refusalOfMySQL(_ session: SQLSession) -> String? {
         guard ["8.4", "9."].contains(where: session.version.hasPrefix),
             let plugin = session.process.flag("default-authentication-plugin").last
@@ -72,8 +72,8 @@ struct SQLServer: Applet {
             "[ERROR] [MY-000067] [Server] unknown variable 'default-authentication-plugin=\(plugin)'."
     }
 
-    /// The error if PostgreSQL cannot start because its data is from another major version, or is
-    /// in the directory that versions before 18 used.
+    /// PostgreSQL's startup error if the data is from another major version, or is in the directory that was used
+    /// before version 18.
     ///
     /// Upstream: docker-library/postgres docker-entrypoint.sh docker_setup_env.
     private func refusalOfPostgres(_ session: SQLSession) -> String? {

@@ -12,8 +12,8 @@ struct SQLServerOptions {
         "skip_networking", "skip_grant_tables", "require_secure_transport", "hba_file",
         "default_transaction_read_only",
     ]
-    /// The smallest `max_connections` that is accepted. The limit is not enforced, because a manual
-    /// test never opens this many connections.
+    /// The smallest accepted value of `max_connections`. The server does not enforce the connection limit, because
+    /// someone who tests by hand never opens this many connections.
     private static let fewestConnections = 20
 
     /// The options by name, with `-` replaced by `_`. An option without a value has the value `on`.
@@ -43,7 +43,7 @@ struct SQLServerOptions {
         values[name].map { !["0", "off", "false"].contains($0.lowercased()) } ?? false
     }
 
-    /// The first option that sets a restriction that Kubarium does not support.
+    /// The first option that requests an unsupported restriction.
     var lackingRestriction: String? {
         if let limit = Int(values["max_connections"] ?? ""), limit < Self.fewestConnections {
             return "max_connections below \(Self.fewestConnections)"

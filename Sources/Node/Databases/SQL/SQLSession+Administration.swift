@@ -84,7 +84,7 @@ extension SQLSession {
     /// The host of a MySQL account, as in `'app'@'localhost'`.
     private func host(in statement: SQLStatement) -> String { statement.name(after: "@") ?? "%" }
 
-    /// Whether the account `name@host` exists. A PostgreSQL role has the host `%`, and MySQL's root also has `localhost`.
+    /// Whether `name@host` is an account. PostgreSQL roles have the host `%`. MySQL's root also exists at `localhost`.
     func hasAccount(_ name: String, at host: String) -> Bool {
         guard let hosts = users.value[name]?.texts("hosts") else { return false }
         if !hosts.isEmpty { return hosts.contains(host) }
@@ -94,14 +94,14 @@ extension SQLSession {
     /// The supported attributes of a PostgreSQL role. Each has an opposite that begins with NO.
     private static let attributes = ["SUPERUSER", "CREATEDB", "LOGIN"]
 
-    /// The keywords of CREATE USER and ALTER USER for unsupported restrictions and privileges.
+    /// The CREATE USER and ALTER USER keywords that request unsupported restrictions or privileges.
     private static let lackingOptions: Set = [
         "ACCOUNT", "REQUIRE", "EXPIRE", "VALID", "LIMIT", "IN", "SET", "RENAME", "NOINHERIT",
         "CREATEROLE", "MAX_USER_CONNECTIONS", "MAX_CONNECTIONS_PER_HOUR", "MAX_QUERIES_PER_HOUR",
         "MAX_UPDATES_PER_HOUR",
     ]
 
-    /// Applies the options of a CREATE USER or ALTER USER. Other settings of the user stay unchanged.
+    /// Applies the options of a CREATE USER or ALTER USER. The user's other settings stay unchanged.
     private func change(user name: String, _ statement: SQLStatement) throws {
         let words = statement.keywords.dropFirst(3)
         if let option = words.first(where: Self.lackingOptions.contains) {

@@ -27,7 +27,7 @@ extension SQLSession {
             switch words.first ?? "" {
             case "FOREIGN_KEY_CHECKS": checksForeignKeys = !["0", "OFF"].contains(words.last)
             case "SESSION_REPLICATION_ROLE": checksForeignKeys = words.last != "REPLICA"
-            // A dump saves a setting with `@old = @@NAME`, to restore it at its end.
+            // A dump saves a setting with `@old = @@NAME`, and restores the setting at the end.
             case "@" where words.contains("@@"): break
             case "TRANSACTION_TIMEOUT" where words.last != "0",
                 "IDLE_IN_TRANSACTION_SESSION_TIMEOUT" where words.last != "0":
@@ -38,8 +38,8 @@ extension SQLSession {
         }
     }
 
-    /// Accepts a CREATE SEQUENCE or an ALTER SEQUENCE that counts from 1 in steps of 1, which dumps
-    /// use for `SERIAL` columns.
+    /// Accepts a CREATE SEQUENCE or an ALTER SEQUENCE if the sequence starts at 1 and has a step of 1. Dumps use such
+    /// sequences for `SERIAL` columns.
     func checkSequence(_ statement: SQLStatement) throws {
         let words = statement.keywords
         let hasOtherNumber = words.contains { $0 == "-" || Int($0).map { $0 != 1 } == true }
@@ -48,7 +48,7 @@ extension SQLSession {
         }
     }
 
-    /// `COPY TABLE (COLUMNS) FROM stdin`, with a line for each row and tabs between the values.
+    /// Runs `COPY TABLE (COLUMNS) FROM stdin`. The data has one line per row, with tabs between the values.
     mutating func copy(_ statement: SQLStatement, in database: String) throws -> SQLResult {
         guard statement.isCopy, statement.tokens.count > 3 else {
             throw dialect.unsupported("COPY other than FROM stdin without options")
@@ -121,7 +121,7 @@ extension SQLSession {
         let dialect = dialect
         let old = Token(text: name, quote: "`").sql
         _ = try withDatabase(database) { sqlite in
-            // The table comes first, then its indexes.
+            // The query returns the table's definition first, and then the definitions of its indexes.
             let definitions = try sqlite.run(
                 "SELECT sql FROM sqlite_master WHERE tbl_name =\(Token.string(name).sql) COLLATE NOCASE AND sql NOT NULL ORDER BY type DESC"
             ).cells(null: "").map { $0[0] }
@@ -131,7 +131,7 @@ extension SQLSession {
             else { throw SQLSandbox.Failure(message: "no such table: " + name) }
             try change(&table)
             table.head = [Token(text: "CREATE TABLE _rebuilt")]
-            // The two PRAGMAs prevent changes to the rows and views that refer to the table.
+            // The two PRAGMAs keep SQLite from changing the rows and views that refer to the table.
             let steps = [
                 table.sql, "INSERT INTO _rebuilt SELECT * FROM" + old, "PRAGMA foreign_keys=OFF",
                 "PRAGMA legacy_alter_table=ON", "DROP TABLE" + old,

@@ -11,7 +11,7 @@ extension SQLSession {
         "INDEX", "CONNECT", "CREATE USER",
     ]
 
-    /// The first words of the privileges that Kubarium does not check or has no statement for.
+    /// The privileges that Kubarium does not check or has no statement for, each represented by its first word.
     private static let otherPrivileges: Set = [
         "USAGE", "REFERENCES", "TRIGGER", "EXECUTE", "EVENT", "TEMP", "TEMPORARY", "LOCK", "SHOW",
         "PROCESS", "RELOAD", "REPLICATION", "FILE", "SUPER", "MAINTAIN", "CREATE", "ALTER", "GRANT",
@@ -144,8 +144,8 @@ extension SQLSession {
             )
         }
         var changed = privileges.map(right)
-        // In MySQL, the user that the image creates owns its database. The first REVOKE on that
-        // database replaces the ownership with individual privileges.
+        // In MySQL, the user created by the image owns the initial database. The first REVOKE on that database replaces
+        // the ownership with individual privileges.
         let owned = users.value[holder]?.texts("grants") ?? []
         if dialect == .mySQL, !isGrant, object.table == SQLPrivilege.every,
             owned.contains(object.database)

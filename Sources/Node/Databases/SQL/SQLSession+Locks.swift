@@ -7,7 +7,7 @@ struct SQLLock {
     let database: String
     /// The table name in lower case.
     let table: String
-    /// True for `FOR UPDATE`, which lets others read and lasts until the transaction ends.
+    /// Whether the lock is from `FOR UPDATE`. Such a lock allows reads, and lasts until the transaction ends.
     let isForUpdate: Bool
 }
 
@@ -27,7 +27,7 @@ extension SQLSession {
 
     /// Takes and releases the locks of this client, after `statement` has run.
     func updateLocks(after statement: SQLStatement, in database: String) {
-        // Each of these statements releases the locks of the last `LOCK TABLES`.
+        // Each of these statements releases the locks taken by the last `LOCK TABLES`.
         if ["LOCK", "UNLOCK", "BEGIN", "START"].contains(where: statement.begins) {
             locks.value.removeAll { $0.client == client && !$0.isForUpdate }
         }

@@ -16,7 +16,7 @@ extension SQLSession {
     var account: Value { users.value[user ?? ""] ?? [:] }
     var isSuperuser: Bool { account.texts("grants").contains(SQLPrivilege.every) }
 
-    /// The user, and in PostgreSQL the roles that the user is a member of.
+    /// The user's name. In PostgreSQL, the list also includes the roles that the user is a member of.
     private var roles: [String] {
         var roles = [user ?? ""] + (dialect == .postgres ? [SQLPrivilege.everyone] : [])
         let accounts = users.value
@@ -76,7 +76,7 @@ extension SQLSession {
             }
     }
 
-    /// A marker that PostgreSQL's role PUBLIC has lost its default privilege on a database or its schema.
+    /// Returns a marker for a database or schema on which PostgreSQL's PUBLIC role has lost its default privilege.
     static func closing(_ object: String, of database: String) -> SQLPrivilege {
         SQLPrivilege(
             holder: SQLPrivilege.everyone, privilege: "CLOSED", database: database, table: object)
@@ -115,7 +115,7 @@ extension SQLSession {
         }
     }
 
-    /// - Throws: PostgreSQL's error if `insert` leaves out a `SERIAL` column whose sequence the user may not use.
+    /// - Throws: PostgreSQL's error if `insert` omits a `SERIAL` column and the user may not use its sequence.
     private mutating func requireSequences(for insert: SQLStatement, in database: String) throws {
         let table = insert.tokens[2].text
         guard ["(", "DEFAULT"].contains(insert.keywords[3]),
@@ -145,7 +145,7 @@ extension SQLSession {
                 || has("USAGE", in: database, on: SQLPrivilege.schemaUsage),
             "permission denied for schema public")
         if privilege.hasPrefix("CREATE") {
-            // Up to release 14, every user may create tables.
+            // In PostgreSQL 14 and earlier, every user may create tables.
             let isOld = Int(majorVersion).map { $0 < 15 } ?? false
             try require(
                 isOld && isOpen(SQLPrivilege.onSchema, of: database)

@@ -3,7 +3,7 @@ import Machine
 
 /// An open transaction of one client.
 struct SQLTransaction {
-    /// For each database, its bytes when the transaction first used it, and its current bytes.
+    /// The bytes of each database: `old` is from the transaction's first access, and `new` is the current content.
     var images: [String: (old: [UInt8], new: [UInt8])] = [:]
     /// A copy of the users and privileges, saved before the transaction's first DDL statement.
     /// PostgreSQL restores them on a rollback.

@@ -44,9 +44,9 @@ struct SQLStatement {
 
     var keywords: [String] { tokens.map(\.keyword) }
 
-    /// The statements of `text` that end with `;`, and the unfinished rest.
+    /// Splits `text` into complete statements, which end with `;`, and any unfinished text that follows them.
     ///
-    /// `isCopying` says that the rest is a COPY whose data has not ended yet.
+    /// `isCopying` is true if the unfinished text is a COPY statement whose data has not ended yet.
     static func split(_ text: String, _ dialect: SQLDialect) -> (
         statements: [SQLStatement], rest: String, isCopying: Bool
     ) {
@@ -90,8 +90,8 @@ struct SQLStatement {
         }
     }
 
-    /// The tokens in a `/*!VERSION ... */` comment, which MySQL executes. Only the two kinds that
-    /// dumps need are returned; the others only tune the server.
+    /// The tokens in a `/*!VERSION ... */` comment, which MySQL executes. Returns tokens only if the comment contains
+    /// `FOREIGN_KEY_CHECKS` or `IF NOT EXISTS`, which dumps need. Other such comments only tune the server.
     private static func code(inComment text: String) -> [Token] {
         guard text.hasPrefix("!"),
             ["FOREIGN_KEY_CHECKS", "IF NOT EXISTS"].contains(where: { text.contains($0) })
@@ -206,9 +206,8 @@ extension [SQLStatement.Token] {
         return nil
     }
 
-    /// Wraps the operand after each of the operators `signs` in a call to `divisor`. This corrects
-    /// two differences: SQLite returns NULL for a division by zero, where PostgreSQL fails, and 3
-    /// for `7/2`, where MySQL returns 3.5.
+    /// Wraps the operand after each operator in `signs` in a call to `divisor`. This corrects two differences. A
+    /// division by zero is NULL in SQLite, but an error in PostgreSQL. `7/2` is 3 in SQLite, but 3.5 in MySQL.
     func markingDivisors(after signs: [String]) -> Self {
         var tokens = self
         for sign in indices.dropLast().reversed()

@@ -25,7 +25,7 @@ struct SQLTable {
     /// Returns a column definition without the parts that SQLite does not support.
     static func translated(definition: [Token]) -> [Token] {
         var tokens = definition
-        // SQLite expects the size of a type last, so `DECIMAL(5,2) UNSIGNED` becomes `DECIMAL UNSIGNED(5,2)`.
+        // SQLite expects a type to end with its size, so `DECIMAL(5,2) UNSIGNED` becomes `DECIMAL UNSIGNED(5,2)`.
         if let end = tokens.firstIndex(where: { $0.keyword == "UNSIGNED" }),
             let open = tokens[..<end].lastIndex(where: { $0.keyword == "(" }), open > 0,
             tokens[end - 1].keyword == ")",
@@ -37,7 +37,7 @@ struct SQLTable {
         return tokens.applying(columnRules)
     }
 
-    /// Nil if the table is made from a query.
+    /// Parses a CREATE TABLE statement; nil if the table is created from a query.
     init?(_ tokens: [Token]) {
         guard let (open, close) = tokens.brackets,
             !tokens.contains(where: { ["SELECT", "INHERITS", "PARTITION"].contains($0.keyword) })
@@ -94,7 +94,7 @@ struct SQLTable {
         guard item.count > 1 else { return item }
         let name = item[0]
         var definition = Array(item.dropFirst())
-        // The type is one word, and perhaps a size or a list in brackets.
+        // The type is one word, optionally followed by a size or a list in brackets.
         let typeEnd = definition.brackets.flatMap { $0.open == 1 ? $0.close : nil } ?? 0
         if definition[0].keyword == "ENUM" {
             let choices = Array(definition[...typeEnd].dropFirst()).sql
@@ -108,8 +108,8 @@ struct SQLTable {
             let isIdentity = definition.contains { $0.keyword == "IDENTITY" }
             definition.append(counter(for: name.text, isIdentity: isIdentity))
         } else if isPrimaryKey(item), !definition.contains(where: { $0.keyword == "NEXTVAL" }) {
-            // If an INSERT omits the key, SQLite would generate one for the type INTEGER, and store
-            // NULL for other types.
+            // Make an INSERT fail if it omits the key. By default, SQLite would generate a key for an INTEGER column,
+            // and store NULL in a column of any other type.
             let translated = Self.translated(definition: definition).map {
                 $0.keyword == "INTEGER" ? Token(text: "int") : $0
             }

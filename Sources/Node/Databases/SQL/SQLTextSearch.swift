@@ -4,10 +4,10 @@ import Encoding
 
 /// Replacements for SQLite's functions that search one text for another.
 ///
-/// SQLite counts such a call as one step, although it may compare every byte of the one text with every byte
-/// of the other. The replacements check that worst case against a budget before they start.
+/// SQLite counts such a call as one step, although the call may compare every byte of one text with every byte of the
+/// other. The replacements check that worst case against a budget before they start.
 final class SQLTextSearch {
-    /// The remaining budget of the current statement. Unit: comparisons of two bytes.
+    /// The current statement's remaining budget, as a number of byte comparisons.
     private var left = 200_000_000
 
     /// The replacement functions, each with its name and its number of arguments.
@@ -37,9 +37,9 @@ final class SQLTextSearch {
         }
     }
 
-    /// The arguments are the pattern, the text and perhaps the escape character.
+    /// Implements `LIKE`. `texts` has the pattern, the text and an optional escape character.
     private static func like(_ texts: [String], ignoringCase: Bool) throws -> Value {
-        // SQLite's matcher calls itself once for each `%`.
+        // Limit the pattern's length, because SQLite's matcher recurses once for each `%`.
         guard texts[0].utf8.count <= 1000 else { throw SQLSandbox.Failure.tooLarge }
         let escape = texts.dropFirst(2).first?.unicodeScalars.first ?? "\\"
         let difference =

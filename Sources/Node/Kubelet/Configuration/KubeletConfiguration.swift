@@ -29,20 +29,20 @@ package struct KubeletConfiguration: Sendable {
     package var containerRuntimeVersion = "containerd://" + NodeRuntime.usualVersion
     package var osImage = "Debian GNU/Linux 12 (bookworm)"
     package var kernelVersion = "5.15.0-67-generic"
-    /// The host's time zone, used in the annotation `config.seen`. Unit: seconds east of UTC.
+    /// The host's time zone in seconds east of UTC, used in the annotation `config.seen`.
     package var secondsFromUTC = 28_800
     /// The node's own files: hostPath volumes, manifests, `/etc/resolv.conf`.
     package var hostFiles: FileSystem
     /// The node's network namespace, from which probes are sent.
     package var hostNetwork: NetworkNamespace
-    /// How often the machine was started before.
+    /// How many times the machine has booted before.
     package var bootCount = 0
-    /// Whether the kubelet runs only static pods, and reports neither pods nor its node to an API server.
+    /// Whether the kubelet runs only static pods, without reporting its pods or its node to an API server.
     ///
     /// Upstream: a kubelet without `--kubeconfig`, kubernetes cmd/kubelet/app/server.go
     /// standaloneMode.
     package var isStandalone = false
-    /// A directory of manifests, or one file; empty for none.
+    /// The path of the static pod manifests: a directory or a single file. Empty if not set.
     package var staticPodPath = "/etc/kubernetes/manifests"
     /// A URL that serves a Pod or a PodList; empty if not set.
     var staticPodURL = ""
@@ -51,7 +51,7 @@ package struct KubeletConfiguration: Sendable {
     var evictionHard = EvictionThreshold.defaults
     var pressureTransitionPeriod = Defaults.pressureTransitionPeriod
     package var runtimeEndpoint = "unix://" + NodeRuntime.socket
-    /// The CA whose client certificates the kubelet's server accepts.
+    /// The kubelet's server accepts client certificates that are signed by the CA in this file.
     package var clientCAFile = "/etc/kubernetes/pki/ca.crt"
     /// Whether the kubelet's server accepts requests without credentials.
     var acceptsAnonymous = false
@@ -61,9 +61,9 @@ package struct KubeletConfiguration: Sendable {
     /// Whether the kubelet requests a new client certificate before the current one expires.
     package var rotatesCertificate = true
     package var log = KubeletLog.discarding
-    /// Fetches `staticPodURL` with the host's resolver.
+    /// The client that fetches `staticPodURL`, using the host's resolver.
     package var web: WebClient?
-    /// The pods' volumes, which outlive a kubelet.
+    /// The pods' volumes, which survive a restart of the kubelet.
     package var podDirectories: PodDirectories
 
     /// How requests to the kubelet's port are authorized.

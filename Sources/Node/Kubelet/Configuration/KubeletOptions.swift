@@ -25,7 +25,7 @@ package struct KubeletOptions {
         }
     }
 
-    /// Applies the settings of the file and the flags. Notes about them go to the configuration's log.
+    /// Applies the settings of the file and the flags. Writes notes about the settings to the configuration's log.
     package mutating func apply(to configuration: inout KubeletConfiguration)
         throws(KubeletStartError)
     {

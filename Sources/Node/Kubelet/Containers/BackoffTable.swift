@@ -1,7 +1,7 @@
 import Simulation
 
-/// Exponential back-off per key: the delay doubles with each failure up to a limit, and is reset
-/// after twice the limit without a failure.
+/// Exponential back-off per key. The delay doubles with each failure, up to a limit. The delay is reset if no failure
+/// occurs for twice as long as that limit.
 ///
 /// Upstream: kubernetes client-go/util/flowcontrol/backoff.go.
 struct BackoffTable<Key: Hashable & Sendable>: Sendable {
@@ -18,7 +18,7 @@ struct BackoffTable<Key: Hashable & Sendable>: Sendable {
         self.limit = limit
     }
 
-    /// The remaining back-off after a failure at `failure`; nil if a retry is allowed.
+    /// The remaining back-off for a failure that occurred at the time `failure`; nil if a retry is allowed.
     func remaining(
         _ key: Key, since failure: SimulatedInstant, now: SimulatedInstant
     ) -> Duration? {

@@ -7,7 +7,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// Starts one container of a pod: image, configuration, runtime, hook.
+/// Starts one container of a pod: pulls the image, builds the configuration, calls the runtime, and runs the hook.
 ///
 /// Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer.
 final class ContainerLauncher: Sendable {
@@ -79,7 +79,7 @@ final class ContainerLauncher: Sendable {
         }
     }
 
-    /// One copy of `container` for each image volume that it mounts, with that volume's image as its image.
+    /// Returns a copy of `container` for each image volume that it mounts. Each copy uses the volume's image.
     private func imageVolumes(of container: Container, _ pod: Pod) -> [Container] {
         let mounted = Set(container.volumeMounts.map(\.name))
         return pod.spec.volumes.filter { mounted.contains($0.name) }.compactMap(\.image).map {
@@ -228,7 +228,7 @@ final class ContainerLauncher: Sendable {
             }
             let found: CRI.Mount?
             do { found = try place.volumes.mount(mount, subPath: subPath, of: place.pod) } catch {
-                // Omits the cause, which could reveal the host's files.
+                // The message omits the cause, which could reveal the host's files.
                 throw .config(
                     "failed to prepare subPath for volumeMount \"\(mount.name)\" of container "
                         + "\"\(container.name)\"")

@@ -37,11 +37,11 @@ struct HookRunner: Sendable {
             simulation: context.simulation, runtime: context.runtime,
             network: context.configuration.hostNetwork)
         let outcome = await prober.get(get, container, podIP: podIP, timeout: .seconds(60))
-        // Unlike a probe, a hook succeeds with any response.
+        // Unlike a probe, a hook succeeds regardless of the response's status code.
         return outcome.isBadStatus ? nil : outcome.problem
     }
 
-    /// Runs `preStop` if there is one, at most for `limit`; returns how long it took.
+    /// Runs the container's `preStop` hook, if any, for at most `limit`. Returns how long the hook took.
     func preStop(
         _ container: Container, _ id: String, of pod: Pod, podIP: String?, limit: Duration
     ) async -> Duration {

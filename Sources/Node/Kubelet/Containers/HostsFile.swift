@@ -19,7 +19,7 @@ enum HostsFile {
         return text + entries(aliases)
     }
 
-    /// The hosts file of a pod on the host network, which is based on the host's file.
+    /// The hosts file of a pod on the host network. `host` is the content of the node's hosts file.
     static func text(host: String, aliases: [HostAlias]) -> String {
         "# Kubernetes-managed hosts file (host network).\n" + host + entries(aliases)
     }

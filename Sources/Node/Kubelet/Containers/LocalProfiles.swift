@@ -5,14 +5,13 @@ import Simulation
 
 /// Checks the `Localhost` seccomp or AppArmor profile that a container names.
 ///
-/// Programs here make no system calls that a profile could deny. A container whose profile would
-/// restrict it therefore does not start, unless its image is a stand-in. A profile that only logs
-/// system calls cannot change what the container does, so the container starts and the user is told
-/// that the profile is not simulated.
+/// Simulated programs make no system calls, so a profile cannot be enforced. A container with a restrictive profile
+/// therefore does not start, unless its image is a stand-in. A profile that only logs system calls cannot change what
+/// the container does, so the container starts and the user is told that the profile is not simulated.
 enum LocalProfiles {
     private static let seccompDirectory = "/var/lib/kubelet/seccomp/"
 
-    /// Why the container cannot be created; nil if it names no local profile, or one that denies nothing.
+    /// Why the container cannot be created; nil if it has no local profile, or if the profile denies nothing.
     static func problem(of container: Container, in pod: Pod, host: FileSystem, gaps: GapLog)
         -> String?
     {

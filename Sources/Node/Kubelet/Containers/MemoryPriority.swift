@@ -1,11 +1,11 @@
 import API
 import Simulation
 
-/// The OOM score adjustment: the kernel kills a container with 1000 first, one with -1000 never.
+/// Computes the OOM score adjustment: 1000 means that the kernel kills the container first, and -1000 means never.
 ///
 /// ```
 ///   Guaranteed, or critical for the node   -997
-///   Burstable                              3 to 999, the less the more memory it has asked for
+///   Burstable                              3 to 999; a larger memory request gives a lower score
 ///   BestEffort                             1000
 /// ```
 /// Upstream: kubernetes pkg/kubelet/qos/policy.go GetContainerOOMScoreAdjust.
@@ -27,7 +27,7 @@ enum MemoryPriority {
         return min(max(1000 - requested.multipliedOrClamped(by: 1000) / max(1, memory), 3), 999)
     }
 
-    /// The part of the pod-level memory request that no container requests, divided among the containers.
+    /// Subtracts the containers' memory requests from the pod-level request; returns one container's share of the rest.
     private static func shareOfPodRequest(_ pod: Pod) -> Int {
         guard let whole = pod.spec.resources?.requests["memory"]?.value else { return 0 }
         var spec = pod.spec.value

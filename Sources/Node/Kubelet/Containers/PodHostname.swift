@@ -27,7 +27,7 @@ struct PodHostname {
         showsDomain = spec.value["setHostnameAsFQDN"].bool ?? false
     }
 
-    /// What `hostname` prints; nil if it is too long.
+    /// What `hostname` prints; nil if the name is too long.
     var kernelName: String? {
         let name = showsDomain && !domain.isEmpty ? "\(host).\(domain)" : host
         return name.utf8.count <= Self.lengthMax ? name : nil

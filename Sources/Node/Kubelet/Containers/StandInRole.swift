@@ -2,7 +2,7 @@ import API
 import Userland
 
 extension StandInServer.Role {
-    /// What `pod` declares about the application in `container`: the ports that it lists or probes.
+    /// Collects the ports that `pod` lists or probes for the application in `container`.
     init(_ container: Container, of pod: Pod) {
         self.init()
         let spec = container.value

@@ -1,7 +1,7 @@
 import API
 import Machine
 
-/// Makes a container's variables from its spec.
+/// Builds a container's environment variables from its spec.
 ///
 /// Upstream: kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables.
 struct ContainerEnvironment: Sendable {

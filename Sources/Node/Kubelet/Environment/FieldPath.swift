@@ -10,7 +10,7 @@ struct DownwardSource: Sendable {
     var pod: Pod
     var podIPs: [String]
     var hostIP: String
-    /// The node's allocatable resources, used for limits that neither the container nor the pod sets.
+    /// The node's allocatable resources, used as the default if neither the container nor the pod sets a limit.
     var allocatable: [String: Quantity]
 
     /// The value of a field as text; nil if the downward API has no such field.
@@ -38,7 +38,7 @@ struct DownwardSource: Sendable {
         }
     }
 
-    /// The text of a container's resource.
+    /// The value of a container's resource request or limit, as text.
     ///
     /// - Throws: If the container or the resource is unknown.
     func resource(_ selector: ResourceFieldSelector, ownContainer: Container?)
@@ -53,7 +53,7 @@ struct DownwardSource: Sendable {
         switch (parts.first, parts.count) {
         case ("requests", 2): amount = container.resources.requests[parts[1]]
         case ("limits", 2):
-            // A limit of zero counts as not set.
+            // A limit of zero is treated as unset.
             amount = [container.resources.limits, pod.spec.resources?.limits ?? [:], allocatable]
                 .compactMap { $0[parts[1]] }.first { $0 != .zero }
         default: throw .config("unsupported container resource : \(selector.resource)")

@@ -32,7 +32,7 @@ struct ServiceEnvironment: Sendable {
         {
             linked.append(server)
         }
-        // `web` and `web-service` both give WEB_SERVICE_PORT; the later service wins.
+        // `web` and `web-service` both give WEB_SERVICE_PORT; the later Service wins.
         let variables = Environment(
             linked.flatMap(Self.variables).sorted { $0.0.precedesByBytes($1.0) })
         known.value[namespace] = variables

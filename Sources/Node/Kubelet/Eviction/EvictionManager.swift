@@ -8,8 +8,8 @@ import Simulation
 ///
 /// It also evicts each pod that exceeds its own `StorageLimits`.
 ///
-/// Pods that use more than they request are evicted first, then those of lower priority, then the
-/// larger ones.
+/// Pods that use more than they request are evicted first, then pods with lower priority, and then pods with higher
+/// usage relative to their requests.
 ///
 /// Upstream: kubernetes pkg/kubelet/eviction/eviction_manager.go.
 /// Differs: the kubelet removes no images to free space.

@@ -17,7 +17,7 @@ struct EvictionThreshold: Sendable {
     /// A quantity or a percentage.
     let text: String
 
-    /// Images and pods share one disk here, so the larger of the two disk thresholds applies.
+    /// The default thresholds. Images and pods share one disk here, so the larger disk threshold applies.
     static let defaults = [
         Self(signal: "imagefs.available", text: "15%"),
         Self(signal: "memory.available", text: "100Mi"),
@@ -30,7 +30,7 @@ struct EvictionThreshold: Sendable {
         return all?.allSatisfy { $0.bytes(of: 0) != nil } == true ? all : nil
     }
 
-    /// Nil for inodes and PIDs, which never run out here.
+    /// The resource that the threshold monitors; nil for inodes and PIDs, which never run out here.
     var resource: Resource? {
         signal == "memory.available" ? .memory : signal.hasSuffix("fs.available") ? .disk : nil
     }

@@ -11,7 +11,7 @@ package struct CalicoAnnotator: Sendable {
 
     package init(_ client: KubeClient) { self.client = client }
 
-    /// Returns the error if no API server answers. Other errors are ignored: a static pod has no mirror pod at first.
+    /// Returns the error if no API server answers. Ignores other errors, since a new static pod has no mirror pod yet.
     package func annotate(_ attachment: PodAttachment) async -> String? {
         guard let address = attachment.network.addresses.first else { return nil }
         let block = "\(address)/32"

@@ -101,7 +101,7 @@ struct NodeReporter: Sendable {
 
     /// Writes the node's status until the task is cancelled.
     ///
-    /// One loop writes each change, and another repeats an unchanged status.
+    /// One loop writes each change, and a second loop periodically rewrites an unchanged status.
     func reportStatus() async {
         guard (try? await context.informers.waitUntilSynced()) != nil else { return }
         let written = Confined<SimulatedInstant?>(simulation, nil)
@@ -114,7 +114,7 @@ struct NodeReporter: Sendable {
     /// Writes the first status and every change, and records the time of each write in `written`.
     private func reportChanges(_ written: Confined<SimulatedInstant?>) async {
         let routine = Routine(simulation, every: Defaults.nodeStatusUpdateFrequency)
-        // The last status that needed no update, with the machine state that it was compared against.
+        // The last status that needed no update, and the machine state that was observed at that time.
         var settled: (NodeStatus, NodeStatusBuilder.Observation)?
         await routine.run(startingNow: true) {
             guard let node = context.node else { return .repeats }
@@ -134,7 +134,7 @@ struct NodeReporter: Sendable {
         }
     }
 
-    /// Writes an unchanged status again once the last one is five minutes old.
+    /// Rewrites an unchanged status when the last write is five minutes old.
     private func repeatStatus(_ written: Confined<SimulatedInstant?>) async {
         let period = Defaults.nodeStatusReportFrequency
         let routine = Routine(simulation, .renewal, every: period)

@@ -78,8 +78,8 @@ struct NodeStatusBuilder: Sendable {
 
     /// The node's capacity, and the part of it that pods can request.
     ///
-    /// Extended resources (`example.com/dongle`) are written into the capacity by an administrator. The
-    /// kubelet copies them to `allocatable`, and removes them there when they leave the capacity.
+    /// An administrator adds extended resources, such as `example.com/dongle`, to the capacity. The kubelet copies them
+    /// to `allocatable`, and removes them from `allocatable` when they are removed from the capacity.
     private func amounts(old: Value) -> (capacity: Value, allocatable: Value) {
         var capacity: Value = [
             "cpu": .string(String(configuration.hardware.cpus)),

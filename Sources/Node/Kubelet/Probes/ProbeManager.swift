@@ -7,12 +7,12 @@ import Simulation
 
 /// Runs the probes of all containers and caches the results.
 ///
-/// A probe runs as long as its container does; a container without a probe counts as started and
-/// ready as soon as it runs.
+/// A probe runs until its container exits. A container without a probe is considered started and ready as soon as it
+/// runs.
 ///
 /// Upstream: kubernetes pkg/kubelet/prober/{prober_manager,worker}.go.
 final class ProbeManager: Sendable {
-    /// One probe of one run of a container.
+    /// Identifies one probe of one container instance.
     private struct Key: Hashable {
         var containerID: String
         var kind: Kind
@@ -22,7 +22,7 @@ final class ProbeManager: Sendable {
         case liveness = "Liveness"
         case readiness = "Readiness"
     }
-    /// How many of a probe's latest runs had the same result.
+    /// How many times in a row a probe has returned its latest result.
     private struct Streak {
         private var isSuccess = true
         private var length = 0
@@ -138,7 +138,7 @@ final class ProbeManager: Sendable {
         }
     }
 
-    /// Keeps only the readiness probes: the pod is terminating, so nothing is restarted.
+    /// Stops all probes except the readiness probes, because a terminating pod restarts no containers.
     func keepReadiness(podUID: String) {
         state.value.ending.insert(podUID)
         for (id, _) in state.value.podOf.filter({ $0.value == podUID }).sorted(by: {
@@ -212,7 +212,7 @@ final class ProbeManager: Sendable {
 
     /// Waits for the probe's next run; returns false if the probe was stopped.
     ///
-    /// The readiness probe of a container that has just started runs at once, whatever the period.
+    /// The readiness probe of a container that has just started runs immediately, regardless of the period.
     private func awaitPass(of routine: Routine, _ key: Key) async -> Bool {
         guard key.kind == .readiness else { return (try? await routine.awaitPass()) != nil }
         let queue = state.value.resting[key.containerID] ?? WaitQueue(simulation)

@@ -8,8 +8,8 @@ import Userland
 ///
 /// Upstream: kubernetes pkg/probe/http/http.go, pkg/probe/grpc/grpc.go.
 extension Prober {
-    /// The maximum number of redirects on the same host. A redirect to another host counts as a
-    /// success with a warning.
+    /// The maximum number of redirects on the same host. A redirect to another host makes the probe succeed with a
+    /// warning.
     private static let redirectsMax = 10
 
     func get(

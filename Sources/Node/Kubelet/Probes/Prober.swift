@@ -99,7 +99,7 @@ struct Prober: Sendable {
         return SocketAddress(address, number)
     }
 
-    /// The outcome of a probe whose host or port is not valid, so that `target` returned nil.
+    /// The outcome when `target` returns nil because the probe's host or port is not valid.
     static func noTarget(host: String?) -> Outcome {
         guard let host, address(host) == nil else {
             return Outcome(problem: "invalid port or host")

@@ -46,7 +46,7 @@ struct KubeletAccess: Sendable {
         "DELETE": "delete",
     ]
 
-    /// The node subresources for a path, most specific first; one of them must be granted.
+    /// The node subresources for a path, most specific first. The caller needs access to at least one.
     private static func subresources(of path: String) -> [String] {
         switch path.split(separator: "/").first {
         case "stats": ["stats"]
@@ -70,7 +70,7 @@ struct KubeletAccess: Sendable {
         ]
     }
 
-    /// The user of a client certificate; nil unless the CA in `clientCAFile` signed the certificate.
+    /// The user that a client certificate identifies; nil unless the CA in `clientCAFile` signed the certificate.
     func holder(of chain: [[UInt8]]) -> DelegatedAccess.User? {
         guard !chain.isEmpty,
             let file = try? context.configuration.hostFiles.read(

@@ -4,7 +4,7 @@ import Machine
 package import PodNetwork
 package import Simulation
 
-/// The API server's requests to a kubelet: logs, exec, attach and port forwarding.
+/// Handles the API server's requests to a kubelet: logs, exec, attach and port forwarding.
 ///
 /// Upstream: kubernetes pkg/kubelet/server/server.go, pkg/kubelet/kubelet_pods.go.
 extension KubeletProcess {
@@ -25,7 +25,7 @@ extension KubeletProcess {
         let latest = state.latest(container)
         let chosen: CRI.ContainerStatus?
         if options.previous {
-            // While a container waits to be restarted, its last state is that of its newest run.
+            // While a container waits to be restarted, `lastState` describes its newest run.
             let last = status(of: container, in: pod)?.lastState.terminated?.value["containerID"]
                 .string
             chosen = state.containers.last { $0.qualifiedID == last }
@@ -61,8 +61,8 @@ extension KubeletProcess {
             var carried = connection?.carrying(streams) ?? streams
             let output = ExecOutput(simulation, client: carried.output)
             let errors = ExecOutput(simulation, client: carried.error)
-            // Two kinds of commands end with their client: one with a terminal, because the user needs the
-            // terminal back, and one from a lab's check, which must leave no process behind.
+            // Two kinds of command end when their client disconnects. If a command has a terminal, the user needs that
+            // terminal back. If a lab's check started the command, the check must leave no process behind.
             let outlivesClient = !tty && !Peek.isActive
             if outlivesClient {
                 carried.output = output
@@ -72,7 +72,7 @@ extension KubeletProcess {
             do {
                 process = try context.runtime.exec(id, command, streams: carried)
             } catch {
-                // The runtime answers with an internal error, which upstream wraps in another.
+                // The runtime returns an internal error, and upstream wraps that error in a second internal error.
                 let answer = Status.internalError("error executing command in container: \(error)")
                 throw Status.internalError(answer.message)
             }
@@ -131,10 +131,10 @@ extension KubeletProcess {
         }
     }
 
-    /// Attaches the session to a container's main process until either ends.
+    /// Attaches the session to a container's main process until the session or the process ends.
     ///
-    /// With `stdinOnce`, the end of the caller's input closes the container's input. Otherwise it
-    /// ends only the session, and another client can attach.
+    /// With `stdinOnce`, the end of the caller's input closes the container's input. Without `stdinOnce`, only the
+    /// session ends, and another client can attach.
     package func attach(
         namespace: String, pod name: String, container: String, tty: Bool, session: RemoteSession
     ) {
@@ -157,8 +157,8 @@ extension KubeletProcess {
             await simulation.yield()
             await remote?.flush()
             leave()
-            // Attaching starts no command, so it always succeeds. The pod's status has the
-            // container's exit code.
+            // Attaching starts no command, so the session always reports success. The pod's status has the container's
+            // exit code.
             session.finish(.exited(code: 0))
             remote?.hangUp()
         }

@@ -3,7 +3,7 @@ import ContainerRuntime
 import Encoding
 import Simulation
 
-/// The kubelet's own HTTPS interface, port 10250 of its node, as the node proxy and curl see it.
+/// The kubelet's HTTPS server on port 10250 of its node. The node proxy and curl connect to this server.
 ///
 /// ```
 ///   /healthz[/ping|log|syncloop]   ok

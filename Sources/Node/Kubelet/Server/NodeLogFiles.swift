@@ -2,7 +2,7 @@ import API
 import Encoding
 import Machine
 
-/// The node's `/var/log` at `/logs/`: files as they are, directories as a list of links.
+/// Serves the node's `/var/log` at `/logs/`. Files are sent unchanged, and directories as a list of links.
 ///
 /// Upstream: kubernetes pkg/kubelet/kubelet.go ServeLogs, with Go's net/http FileServer.
 struct NodeLogFiles {

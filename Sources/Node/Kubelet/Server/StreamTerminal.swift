@@ -214,7 +214,7 @@ struct EditedLine: Sendable {
         }
     }
 
-    /// Erases the last character, and then more characters while `goesOn` returns true.
+    /// Erases the last character, and keeps erasing as long as `goesOn` returns true.
     private mutating func erase(while goesOn: (UInt8) -> Bool) -> [UInt8] {
         var shown: [UInt8] = []
         while !bytes.isEmpty {

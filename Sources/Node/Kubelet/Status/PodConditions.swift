@@ -11,7 +11,7 @@ struct PodConditions {
     let hasSandbox: Bool
     let isInitialized: Bool
     let phase: String
-    /// Whether a rule has asked for `RestartAllContainers`, and the containers are not removed yet.
+    /// Whether a rule has requested `RestartAllContainers` and the containers have not been removed yet.
     let isRestartingAll: Bool
     /// Why a resize is pending.
     var resize: PodFailure?
@@ -46,7 +46,7 @@ struct PodConditions {
             condition("PodScheduled", Outcome(isTrue: true)),
         ]
         if pod.mayRestartAll { written.append(condition(Self.restartingAll, allRestarting)) }
-        // Keep the conditions that other components write, as the API server currently has them.
+        // Keep other components' conditions, with the values that the API server currently has.
         return pod.status.conditions.filter { !Self.own.contains($0.type) }
             + (waiting.map { [$0] } ?? []) + written
     }
@@ -115,7 +115,7 @@ struct PodConditions {
         if !outcome.reason.isEmpty { members.append(("reason", .string(outcome.reason))) }
         if !outcome.message.isEmpty { members.append(("message", .string(outcome.message))) }
         let made = PodCondition(.object(Object(uniqueMembers: members)))
-        // Reuse an unchanged condition, so that later comparisons find the same storage and are fast.
+        // Reuse an unchanged condition, because values that share storage are faster to compare.
         return before.flatMap { $0 == made ? $0 : nil } ?? made
     }
 }

@@ -79,7 +79,7 @@ struct PodStatusGenerator {
         return PodStatus(.object(members))
     }
 
-    /// Replaces a terminal phase in `status` with the previous phase, for a pod whose containers still run.
+    /// For a pod whose containers are still running, replaces a terminal phase in `status` with the previous phase.
     func whileRunning(_ status: PodStatus) -> PodStatus {
         guard status.isTerminal else { return status }
         var status = status
@@ -136,7 +136,7 @@ struct PodStatusGenerator {
                 last = ["terminated": removal]
                 restartCount = before.restartCount + 1
             } else if before.wasRemoved, state.previous(container.name) == nil {
-                // The runtime no longer has the previous run, so the status keeps it.
+                // The runtime no longer has the previous run, so keep the state that the old status recorded.
                 last = before.lastState.value
                 restartCount = before.restartCount
             }

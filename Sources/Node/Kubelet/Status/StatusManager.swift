@@ -51,8 +51,8 @@ final class StatusManager: Sendable {
         enqueue(uid)
     }
 
-    /// Corrects the readiness of `pod` in the API if another component changed it, as the node
-    /// controller does while a kubelet is unreachable.
+    /// Corrects the readiness of `pod` in the API if another component has changed it. For example, the node controller
+    /// changes the readiness while a kubelet is unreachable.
     ///
     /// Upstream: kubernetes pkg/kubelet/status/status_manager.go needsReconcile.
     func reconcile(_ pod: Pod) {
@@ -65,7 +65,7 @@ final class StatusManager: Sendable {
         enqueue(uid)
     }
 
-    /// Records the current mirror pod of the static pod `uid`. `mirror` is nil if it was deleted.
+    /// Records the current mirror pod of the static pod `uid`. `mirror` is nil if the mirror pod was deleted.
     func showOn(_ mirror: Pod?, for uid: String) {
         mirrors.value[uid] = mirror
         guard entries.value[uid] != nil else { return }
@@ -149,7 +149,7 @@ final class StatusManager: Sendable {
 
     /// The changed fields of a status, as a strategic merge patch. Removed fields are null.
     ///
-    /// The patch has only the kubelet's own conditions, because other components write theirs concurrently.
+    /// The patch has only the kubelet's own conditions, because other components update their conditions concurrently.
     static func changes(from old: PodStatus, to new: PodStatus) -> Object {
         var changes = Object()
         for (name, value) in new.value.object ?? Object() where old.value[name] != value {
@@ -176,7 +176,7 @@ final class StatusManager: Sendable {
         return changes
     }
 
-    /// The new condition with null for each member that only the old one has.
+    /// Returns the condition `new`, plus a null for each field that exists only in `old`.
     private static func withoutGone(_ new: Value, _ old: Value?) -> Value {
         var condition = new
         for name in old.object?.names ?? [] where new[name] == nil { condition[name] = .null }

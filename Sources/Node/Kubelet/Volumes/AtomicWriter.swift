@@ -2,7 +2,7 @@ import Encoding
 import Machine
 import Simulation
 
-/// Writes a volume's files so that a reader sees either all old or all new ones.
+/// Writes a volume's files so that a reader sees either all the old files or all the new files.
 ///
 /// ```
 ///   ..2023_03_15_22_12_07.123456789/labels     the files, in a directory named by time
@@ -71,7 +71,7 @@ struct AtomicWriter {
         if let old { try files.removeAll(directory + "/" + old) }
     }
 
-    /// Links the first component of each path, and removes stale links.
+    /// Creates a symbolic link for the first component of each path, and removes stale links.
     private func showUserVisible(in files: FileSystem) throws(FileError) {
         let wanted = Set(payload.keys.map { $0.splitOnce("/")?.0 ?? $0 })
         for name in try files.list(directory) where !name.hasPrefix("..") {

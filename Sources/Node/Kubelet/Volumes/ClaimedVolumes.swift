@@ -94,8 +94,7 @@ struct ClaimedVolumes: Sendable {
         return policy == "File" || !fsType.isEmpty && isForOneNode
     }
 
-    /// The reason, independent of the volume source, why a PersistentVolume with this `spec` cannot
-    /// be mounted.
+    /// Why a PersistentVolume with this `spec` cannot be mounted. This check does not depend on the volume source.
     private static func problem(with spec: Value) -> String? {
         if spec["volumeMode"] == "Block" { return "volumeMode Block is not supported by Kubarium" }
         let options = mountOptions(of: spec)

@@ -55,12 +55,12 @@ package final class PodDirectories: Sendable {
         package let uid: String
         /// All files that the kubelet creates for the pod.
         package let files: FileSystem
-        /// The paths in `files` that are not `emptyDir` volumes on disk. The kubelet recreates them
-        /// after a reboot.
+        /// All paths in `files` except those of on-disk `emptyDir` volumes. After a reboot, the kubelet recreates the
+        /// paths in this set.
         package let otherPaths: Set<String>
     }
 
-    /// The pods that have `emptyDir` volumes on disk. Order: by uid. O(pods of the node).
+    /// The pods that have `emptyDir` volumes on disk, sorted by UID. Takes linear time in the node's pod count.
     package var emptyDirs: [EmptyDirs] {
         pods.value.filter { $0.value.spec.volumes.contains(where: Self.outlivesReboot) }
             .sorted { $0.key < $1.key }.map { uid, pod in
@@ -76,17 +76,17 @@ package final class PodDirectories: Sendable {
         volume.emptyDir != nil && volume.emptyDir?.medium != "Memory"
     }
 
-    /// Makes the directory of a pod that has run on the node before a reboot.
+    /// Recreates the directory of a pod that ran on the node before a reboot.
     package func recall(_ pod: Pod, uid: String) {
         pods.value[uid] = (pod.spec, PodVolumes(simulation, host: host))
     }
 
-    /// The disk space that the pod's volumes take. Unit: bytes.
+    /// The disk space that the pod's volumes take, in bytes.
     func diskUsage(of uid: String) -> Int {
         pods.value[uid].flatMap { disk?.usage(of: $0.volumes.files) } ?? 0
     }
 
-    /// The size of the files in one of the pod's own volumes. Unit: bytes.
+    /// The size of the files in one of the pod's own volumes, in bytes.
     func usedBytes(ofVolume name: String, of uid: String) -> Int {
         guard let files = pods.value[uid]?.volumes.files, !files.isUnused else { return 0 }
         return files.usedBytes(below: "/volumes/" + name)

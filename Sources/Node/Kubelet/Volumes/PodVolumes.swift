@@ -73,8 +73,8 @@ final class PodVolumes: Sendable {
                 try writer?.write(to: files)
                 if let group { try files.setGroupOfAll(directory, group: group) }
             }
-            // Postpone the first write until the volume is used, unless it can fail: the sync must
-            // report a failure.
+            // Postpone the first write until the volume is used. A write that can fail runs now, so that the sync
+            // reports the failure.
             if isNew, writer?.mayFail != true {
                 try files.beforeUse(directories: [directory], change)
             } else {
@@ -144,8 +144,8 @@ final class PodVolumes: Sendable {
 
     /// The source of a container's volume mount; nil if the pod has no such volume.
     ///
-    /// A `subPath` of a volume with content from the API, such as a ConfigMap, is a snapshot. As
-    /// with the real kubelet's bind mounts, it is never updated.
+    /// If the volume's content comes from an API object such as a ConfigMap, a `subPath` mount is a snapshot. Like the
+    /// real kubelet's bind mount, the snapshot is never updated.
     ///
     /// - Throws: If `subPath` leads outside the volume, for example through a symbolic link.
     func mount(
@@ -160,7 +160,7 @@ final class PodVolumes: Sendable {
         if let hostPath = self.path(of: volume) {
             source = host
             path = hostPath.path
-            // If the `hostPath` has no type, a missing directory is created, as containerd does.
+            // If the `hostPath` has no type, create a missing directory, as containerd does.
             if !host.exists(path) { try? host.makeDirectory(path, withParents: true) }
         } else {
             isFromAPI = volume.emptyDir == nil
@@ -192,7 +192,7 @@ final class PodVolumes: Sendable {
         return result
     }
 
-    /// The size of an `emptyDir` in memory: the least of its own limit, the pod's memory limit and a node's memory.
+    /// The size of an in-memory `emptyDir`: the minimum of its own limit, the pod's memory limit and a node's memory.
     ///
     /// Upstream: kubernetes pkg/volume/emptydir/empty_dir.go calculateEmptyDirMemorySize.
     /// Differs: a file in a tmpfs counts against the memory limit of the container that wrote it last. This stays so

@@ -5,7 +5,7 @@ import Machine
 import Simulation
 import Userland
 
-/// Mounts NFS and CSI volumes on the node, so that containers get them like a `hostPath`.
+/// Mounts NFS and CSI volumes on the node, so that containers can mount them like `hostPath` volumes.
 ///
 /// Upstream: kubernetes pkg/volume/nfs, pkg/volume/csi.
 /// Differs: the kubelet does not stage CSI volumes, has no inline ones, and does not report
@@ -80,7 +80,7 @@ struct RemoteVolumes: Sendable {
         try? files.removeAll(directory)
     }
 
-    /// Keeps the node's CSINode equal to the registered drivers, until the task is cancelled.
+    /// Keeps the node's CSINode object in sync with the registered drivers, until the task is cancelled.
     func reportDrivers() async {
         var reported: [String] = []
         await Routine(client.simulation, every: .seconds(10)).run {

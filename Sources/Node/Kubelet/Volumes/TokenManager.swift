@@ -16,8 +16,8 @@ final class TokenManager: Sendable {
     private struct Entry {
         var token: String
         var renewAt: SimulatedInstant
-        /// The latest time to which the renewal can be postponed while passes are skipped. It is
-        /// after `renewAt` if the API server has extended the token's lifetime.
+        /// The deadline for the renewal. Skipping `Routine` passes must not delay the renewal beyond this time. The
+        /// deadline is later than `renewAt` if the API server has extended the token's lifetime.
         var renewAtLatest: SimulatedInstant
     }
     private let client: KubeClient

@@ -10,7 +10,7 @@ struct VolumeFailure: Error, Hashable, Sendable {
         text = "MountVolume.SetUp failed for volume \"\(volume)\" : \(message)"
     }
 
-    /// For a volume whose source could not be resolved.
+    /// Creates the failure for a volume whose source could not be resolved.
     init(unprocessed volume: String, message: String) {
         text =
             "Unable to attach or mount volumes: unmounted volumes=[\(volume)], unattached "

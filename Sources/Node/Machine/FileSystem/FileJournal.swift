@@ -11,7 +11,7 @@ package struct FileOperation: Hashable, Sendable {
     }
 
     package var kind: Kind
-    /// Relative to the journal's directory, without links: `sub/dow.yaml`.
+    /// The path relative to the journal's directory, with links resolved, such as `sub/dow.yaml`.
     package var name: String
 
     package init(_ kind: Kind, _ name: String) {
@@ -20,12 +20,11 @@ package struct FileOperation: Hashable, Sendable {
     }
 }
 
-/// What programs have done in one top-level directory of a file system: what they changed, and
-/// which of the `OutsideFile`s there they have seen or read.
+/// Records what programs do in one top-level directory of a file system: which paths they change, and which
+/// `OutsideFile`s they see or read.
 ///
-/// An outside file is *seen* once its name or metadata may have reached a program, and *read* once
-/// its content may have. A replay can therefore omit unseen files, and replace the content of
-/// unread files by zeros.
+/// An outside file is *seen* once its name or metadata may have reached a program, and *read* once its content may have
+/// reached one. A replay can therefore omit unseen files, and replace the content of unread files by zeros.
 package final class FileJournal: Sendable {
     private struct State {
         var operations: Set<FileOperation> = []
@@ -34,7 +33,7 @@ package final class FileJournal: Sendable {
         var newlyRead: [UInt64] = []
         var isPaused = false
         var takesOnlyTypedWork = false
-        /// The ids of the commands whose changes are not recorded.
+        /// The journal does not record changes made by the commands with these IDs.
         var distrusted: [Range<Int>] = []
         var hasIgnoredChange = false
     }
@@ -42,13 +41,13 @@ package final class FileJournal: Sendable {
     private let directory: String
     private let state: Confined<State>
 
-    /// `directory` is a name in the root, such as `root`.
+    /// `directory` is the name of a top-level directory, such as `root`.
     package init(_ simulation: Simulation, directory: String) {
         self.directory = directory
         state = Confined(simulation, State())
     }
 
-    /// The operations since the last call, each once. Order: by name, removals first.
+    /// Returns the operations since the last call, without duplicates. They are sorted by name, removals first.
     package func takeOperations() -> [FileOperation] {
         defer { state.value.operations = [] }
         return state.value.operations.sorted {
@@ -68,33 +67,33 @@ package final class FileJournal: Sendable {
         return state.value.newlyRead
     }
 
-    /// Runs `body` without recording, for work that is not done by a program of the machine.
+    /// Runs `body` without recording. Use this for work that is not done by one of the machine's programs.
     package func unrecorded<Result>(_ body: () -> Result) -> Result {
         let wasPaused = exchange(&state.value.isPaused, with: true)
         defer { state.value.isPaused = wasPaused }
         return body()
     }
 
-    /// Runs `body`, and meanwhile records only the changes that typed commands make.
+    /// Runs `body`. While `body` runs, the journal records only the changes that typed commands make.
     package func takingOnlyTypedWork<Result>(_ body: () -> Result) -> Result {
         let before = exchange(&state.value.takesOnlyTypedWork, with: true)
         defer { state.value.takesOnlyTypedWork = before }
         return body()
     }
 
-    /// From now on records only the changes that typed commands make.
+    /// After this call, the journal records only the changes that typed commands make.
     package func takeOnlyTypedWork() { state.value.takesOnlyTypedWork = true }
 
     /// Ignores all changes by the commands with these ids, including changes by their background jobs.
     ///
-    /// A range replaces an earlier one with the same start.
+    /// `commands` replaces any earlier range that has the same lower bound.
     package func distrust(commands: Range<Int>) {
         state.value.distrusted.removeAll { $0.lowerBound == commands.lowerBound }
         state.value.distrusted.append(commands)
     }
 
-    /// Whether a change was ignored since the last call, because of `distrust` or because no typed
-    /// command made it.
+    /// Whether the journal has ignored a change since the last call. A change is ignored because of `distrust`, or
+    /// because no typed command made the change.
     package func takeIgnoredChange() -> Bool {
         exchange(&state.value.hasIgnoredChange, with: false)
     }

@@ -52,7 +52,7 @@ struct FileNode: Sendable {
         return if case .view(let make)? = node?.kind { make() } else { node }
     }
 
-    /// The size of all `zeros` files in the tree. Unit: bytes.
+    /// The size of all `zeros` files in the tree, in bytes.
     var zeroBytes: Int {
         if case .zeros(let count) = kind {
             isFromOutside ? 0 : count
@@ -61,7 +61,7 @@ struct FileNode: Sendable {
         }
     }
 
-    /// The node at a path without links, if it is there.
+    /// The node at `path`, or nil if it does not exist. `path` must not contain links.
     func descendant(_ path: ArraySlice<String>) -> FileNode? {
         var node = self
         for name in path {
@@ -71,7 +71,7 @@ struct FileNode: Sendable {
         return node
     }
 
-    /// Changes the node at a path without links. Copies only the shared directories along the path.
+    /// Changes the node at `path`, which must not contain links. Copies only the shared directories on that path.
     mutating func change(
         at path: ArraySlice<String>, _ body: (inout FileNode) throws(FileError) -> Void
     ) throws(FileError) {
@@ -91,7 +91,7 @@ struct FileNode: Sendable {
         kind = .directory(entries)
     }
 
-    /// Makes the whole tree owned and readable by `newGroup`; new files in it inherit that group.
+    /// Sets the group of the whole tree to `newGroup` and grants read access. New files in the tree inherit that group.
     mutating func giveAll(to newGroup: Int32, isWritable: Bool) {
         group = newGroup
         if isWritable { mode |= 0o220 }
@@ -104,7 +104,7 @@ struct FileNode: Sendable {
         kind = .directory(entries)
     }
 
-    /// Sets the time of the whole tree.
+    /// Sets the modification time of every node in the tree.
     mutating func touchAll(at instant: SimulatedInstant) {
         modified = instant
         guard case .directory(var entries) = kind else { return }
@@ -135,7 +135,7 @@ struct FileNode: Sendable {
             status.size = isInMemory ? 20 * (entries.count + 2) : 4096
             status.diskKiB = isInMemory ? 0 : 4
             status.links = 2
-            // The link count must not reveal an outside directory that no program has seen.
+            // Omit outside directories, because the link count could reveal a directory that no program has seen.
             for entry in entries.values where !entry.isFromOutside {
                 if case .directory = entry.kind { status.links += 1 }
             }

@@ -6,11 +6,11 @@ import Encoding
 ///   base    /etc/hosts  /etc/motd  /bin/ls            the overlay's records
 ///   now     /etc/hosts*            /bin/ls  /srv/a    /etc/hosts: file   /etc/motd: absent   /srv/a: file
 /// ```
-/// `FileSystem.restore` applies the records, also to another base. The overlay reads nodes
-/// directly, so no journal records its reads. It does not look into mounts.
+/// `FileSystem.restore` applies the records, even to a different base. The overlay reads nodes directly, so no journal
+/// records its reads. It does not look into mounts.
 ///
 /// **Invariants**
-/// 1. A path has a record only if its content, mode or owner is not that of the base.
+/// 1. A path has a record only if its content, mode or owner differs from the base.
 /// 2. `update` visits only the directories that were written to since the last call.
 package struct FileOverlay: Sendable {
     /// One change to the records since the last update.
@@ -19,7 +19,7 @@ package struct FileOverlay: Sendable {
         case dropTree(String)
         /// Drops the record of a path.
         case drop(String)
-        /// Sets the record of a path; `earlier` is the one that it replaces.
+        /// Sets the record of a path. `earlier` is the record that is replaced.
         case set(String, FileRecord, earlier: FileRecord?)
     }
 
@@ -31,7 +31,7 @@ package struct FileOverlay: Sendable {
 
     /// Creates an overlay without records, based on the current files of `base`.
     ///
-    /// It leaves out the `volatile` directories, and the `OutsideFile`s below `mirror`.
+    /// The overlay omits the `volatile` directories, and the `OutsideFile`s below `mirror`.
     package init(base: FileSystem, volatile: Set<String> = [], mirror: String? = nil) {
         self.base = base.rootNode
         last = base.rootNode
@@ -56,7 +56,7 @@ package struct FileOverlay: Sendable {
         return edits
     }
 
-    /// One path with its node in the base, at the last update, and now.
+    /// A path and its three nodes: in the base, at the last update, and now.
     private struct Place {
         var path: String
         var base: FileNode?

@@ -20,7 +20,7 @@ package struct FileRecord: Hashable, Sendable {
     package var group: Int32 = 0
     package var modified = SimulatedInstant(nanosecondsSinceEpoch: 0)
 
-    /// The first inode number of restored files. A separate range keeps other numbers stable.
+    /// The first inode number for restored files. The separate range lets other files keep their numbers.
     static let firstInode: UInt64 = 1 << 32
 
     package init(_ content: Content) { self.content = content }
@@ -57,10 +57,10 @@ package struct FileRecord: Hashable, Sendable {
 extension FileSystem {
     /// Applies each record to this file system's own tree, without notifying the journal.
     ///
-    /// A directory keeps the entries that it has; missing parents are made. Files of zeros take their
-    /// space on `disk`.
+    /// Existing directories keep their entries, and missing parent directories are created. Files that hold only zeros
+    /// use space on `disk`.
     ///
-    /// Order: A directory comes before its entries. Call it once, before anything is mounted.
+    /// In `records`, a directory must come before its entries. Call this method once, before anything is mounted.
     package func restore(
         _ records: [(path: String, record: FileRecord)], on disk: HostDisk? = nil
     ) throws(FileError) {

@@ -6,7 +6,7 @@ package struct FileStatus: Sendable {
     package var kind: Kind
     /// The twelve permission bits.
     package var mode: UInt16
-    /// Unit: bytes. For a directory, the size of its list of names.
+    /// The size in bytes. For a directory, this is the size of its list of names.
     package var size: Int
     /// The disk space used, rounded up to blocks of 4 KiB.
     package var diskKiB: Int
@@ -47,7 +47,7 @@ package enum FileError: Error, Hashable, Sendable {
     case invalid
     case noSpace
     case inputOutput
-    /// Not an errno: Linux would block the call until the NFS server answers.
+    /// Not a real errno: Linux would block the call until the NFS server answers.
     case hardMountWouldHang
 
     /// `strerror`'s text.

@@ -11,9 +11,9 @@ extension FileSystem {
         package var device: String
         package var type: String
         package var isReadOnly: Bool
-        /// Whether the kernel refuses to run its files: `noexec`.
+        /// Whether the mount has the option `noexec`, which prevents its files from being run.
         package var isNoExec: Bool
-        /// Unit: bytes; nil if only the device is a limit.
+        /// The size limit in bytes; nil if only the device limits the size.
         package var sizeBytes: Int?
         /// For a network file system: returns the error for any access while the server is unreachable.
         var outage: (@Sendable () -> FileError?)?
@@ -26,7 +26,7 @@ extension FileSystem {
 
     struct MountTable {
         private(set) var all: [MountPoint] = []
-        /// The indices in `all` by last path component, so that a walk rarely compares paths.
+        /// Maps a mount's last path component to indices in `all`, so that a walk rarely has to compare paths.
         private(set) var byName = NameTable<[Int]>()
         /// Whether any mount has `sizeBytes`.
         private(set) var hasSizes = false
@@ -62,7 +62,7 @@ extension FileSystem {
         mountTable.add(mount)
     }
 
-    /// Creates `path` if it is missing, and returns it without links.
+    /// Creates `path` if it is missing, and returns the path with links resolved.
     private func makeMountPoint(_ path: String, isDirectory: Bool) throws(FileError) -> String {
         if let place = try? realPath(path) { return place }
         if isDirectory { try makeDirectory(path, withParents: true) } else { try put(path, "") }
@@ -76,8 +76,8 @@ extension FileSystem {
         for mount in rest { mountTable.add(mount) }
     }
 
-    /// The file system that owns the entry `path`, and the path within it. A mount that a container
-    /// makes there is also visible to the host, as with Bidirectional propagation.
+    /// The file system that owns the entry `path`, and the path within it. If a container mounts something at the
+    /// returned path, the host also sees the mount, as with Bidirectional propagation.
     package func origin(of path: String) throws(FileError) -> (files: FileSystem, path: String) {
         let (parent, name) = try placeForNew(path)
         return (parent.owner, Self.join(parent.path + [name]))
@@ -86,7 +86,7 @@ extension FileSystem {
     /// The mounts, in the order in which they were mounted.
     package var mounts: [MountPoint] { mountTable.all }
 
-    /// The topmost mount at a path without links. `name` is the path's last component.
+    /// The topmost mount at a path whose links are resolved. `name` is the path's last component.
     func mount(named name: String, at components: @autoclosure () -> [String]) -> MountPoint? {
         guard let indices = mountTable.byName[name] else { return nil }
         let path = Self.join(components())

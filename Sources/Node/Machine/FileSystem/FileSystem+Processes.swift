@@ -9,7 +9,7 @@ extension FileSystem {
     struct ProcessView {
         weak var table: ProcessTable?
         let credentials: Credentials
-        /// Nil on hosts.
+        /// The container's memory group; nil on hosts.
         let memory: MemoryGroup?
 
         /// The process `id`, if the user may see its variables and files.
@@ -20,7 +20,7 @@ extension FileSystem {
         }
     }
 
-    /// Returns `proc` with a directory added for each visible process that has none.
+    /// Returns `proc` with a directory added for each visible process that does not have one yet.
     func addingProcesses(to proc: FileNode) -> FileNode {
         guard let view = processView, let table = view.table, var entries = proc.entries else {
             return proc
@@ -47,7 +47,7 @@ extension FileSystem {
         return result
     }
 
-    /// The files of a process that describe its user namespace.
+    /// The `/proc/PID` files that describe the process's user namespace.
     private static func entries(for users: UserNamespace, at instant: SimulatedInstant)
         -> NameTable<FileNode>
     {
@@ -82,7 +82,7 @@ extension FileSystem {
         return node(.directory(entries), mode: 0o555)
     }
 
-    /// The files of another container, if `directory` is `/proc/PID` of one of its processes.
+    /// If `directory` is `/proc/PID` of a process in another container, returns that container's files.
     func otherRoot(behind directory: [String]) -> FileSystem? {
         guard directory.count == 2, directory[0] == "proc", let id = Int(directory[1]),
             let files = processView?.inspectable(id)?.machine.files, files !== self

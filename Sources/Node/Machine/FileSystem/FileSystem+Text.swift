@@ -31,7 +31,7 @@ extension FileSystem {
     /// Whether `path` leads to a directory.
     package func isDirectory(_ path: String) -> Bool { (try? stat(path))?.kind == .directory }
 
-    /// Creates the executable files in `directory` that run the built-in programs `names`.
+    /// Creates an executable file in `directory` for each built-in program in `names`.
     package func install(_ names: [String], in directory: String) throws(FileError) {
         try makeDirectory(directory, withParents: true)
         for name in names {

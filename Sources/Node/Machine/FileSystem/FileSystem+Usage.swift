@@ -3,7 +3,7 @@ import Simulation
 
 /// How much space files take, for the limits of containers and volumes.
 extension FileSystem {
-    /// The size of the files below `path`. Unit: bytes.
+    /// The size of the files below `path`, in bytes.
     ///
     /// `path` must not contain symbolic links. The call is not recorded as a read of the files.
     ///
@@ -14,7 +14,7 @@ extension FileSystem {
         return rootNode.descendant(names)?.usedBytes(beyond: base?.rootNode.descendant(names)) ?? 0
     }
 
-    /// The size of the files that `container` has written to the mounted tmpfs volumes. Unit: bytes.
+    /// The size of the files that `container` has written to the mounted tmpfs volumes, in bytes.
     func chargedBytes(of container: String) -> Int {
         var sources: [FileSystem] = []
         for mount in mounts where mount.sizeBytes != nil && !mount.source.isUnused {
@@ -23,10 +23,10 @@ extension FileSystem {
         return sources.reduce(0) { $0 + $1.rootNode.chargedBytes(of: container) }
     }
 
-    /// Shortens the file at `path` if it has made its tmpfs larger than the mount allows, and kills
-    /// the container if the file has used up its memory.
+    /// Truncates the file at `path` if it has pushed its tmpfs over the size limit. Kills the container if the file
+    /// has used up the container's memory.
     ///
-    /// - Throws: `.noSpace` if it has shortened the file and the container lives on.
+    /// - Throws: `.noSpace` if the file was truncated and the container was not killed.
     func enforceMountSize(at path: String) throws(FileError) {
         guard mountTable.hasSizes, let place = try? walk(path), place.isInMemory else { return }
         let visible = Self.join(place.visible)

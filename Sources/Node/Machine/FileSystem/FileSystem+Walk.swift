@@ -13,7 +13,7 @@ extension FileSystem {
         var visible: [String]
         var isReadOnly: Bool
         var isMountPoint = false
-        /// Whether it is in a tmpfs.
+        /// Whether the node is in a tmpfs.
         var isInMemory = false
         var isNoExec = false
         /// See `MountPoint.outage`.
@@ -48,12 +48,12 @@ extension FileSystem {
     /// Resolves a path.
     ///
     /// - Throws: `.notFound`, `.notDirectory`, `.permissionDenied`, `.tooManyLinks` or `.nameTooLong`, as Linux does.
-    ///   The error of `MountPoint.outage` in a network file system whose server does not answer.
+    ///   If the server of a network file system does not answer, throws the error from `MountPoint.outage`.
     func walk(_ path: String, followsLast: Bool = true) throws(FileError) -> Place {
         try walk(path, followsLast: followsLast, keepsTrail: false)
     }
 
-    /// Only `..` needs the earlier steps, so a walk that finds `..` restarts with `keepsTrail`.
+    /// Resolves a path. Only `..` needs the earlier steps, so a walk that finds `..` restarts with `keepsTrail`.
     private func walk(_ path: String, followsLast: Bool, keepsTrail: Bool) throws(FileError)
         -> Place
     {
@@ -119,7 +119,7 @@ extension FileSystem {
 
     private var rootStep: Step { Step(owner: self, node: rootNode, isReadOnly: isRootReadOnly) }
 
-    /// `names` are the path so far, up to and including `name`.
+    /// Moves `step` to `node`. `names` are the path components so far, including `name`.
     private func advance(
         _ step: inout Step, to node: FileNode, named name: String, _ names: [String]
     ) {
@@ -160,7 +160,7 @@ extension FileSystem {
 
     /// Where a new entry at `path` would go: its directory and its name.
     ///
-    /// A dangling link at the end is followed, as `open` with O_CREAT does, if `followsLast`.
+    /// With `followsLast`, a dangling link at the end is followed, as `open` does with O_CREAT.
     func placeForNew(
         _ path: String, followsLast: Bool = false
     ) throws(FileError) -> (parent: Place, name: String) {

@@ -20,7 +20,7 @@ package final class FileSystem: Sendable {
 
     private struct PostponedChanges {
         var changes: [(time: SimulatedInstant, change: Change)] = []
-        /// For each path that the changes will create, whether it is a directory.
+        /// Maps each path that the changes will create to true if the path will be a directory.
         var isDirectory = NameTable<Bool>()
     }
 
@@ -35,7 +35,7 @@ package final class FileSystem: Sendable {
         var backdate: SimulatedInstant?
         var journal: FileJournal?
         var changeCount = 0
-        /// Whether the files are those of a directory that `addView` has made.
+        /// Whether this file system backs a directory that was added with `addView`.
         var isView = false
         var processView: ProcessView?
     }
@@ -48,7 +48,7 @@ package final class FileSystem: Sendable {
         state = Confined(simulation, State(root: root, nextNumber: 3))
     }
 
-    /// Copies the files of `other`, without its mounts. Later changes affect only one side.
+    /// Copies the files of `other`, without its mounts. After that, a change to either copy does not affect the other.
     ///
     /// The journal is shared, so a read of the copy counts as a read of the original.
     package init(copying other: FileSystem) {
@@ -63,7 +63,7 @@ package final class FileSystem: Sendable {
         _modify { yield &state.value.mountTable }
     }
 
-    /// Nil unless this is the root of a machine.
+    /// The processes that `/proc` shows; nil unless this is a machine's root file system.
     var processView: ProcessView? {
         get { state.value.processView }
         set { state.value.processView = newValue }
@@ -75,13 +75,13 @@ package final class FileSystem: Sendable {
         set { state.value.isRootReadOnly = newValue }
     }
 
-    /// The journal for operations on this file system's own files, including those through a mount.
+    /// The journal for operations on this file system's own files, including operations through a mount.
     package var journal: FileJournal? {
         get { state.value.journal }
         set { state.value.journal = newValue }
     }
 
-    /// Grows with each change of this file system's own tree.
+    /// A counter that increases with each change to this file system's own tree.
     package var changeCount: Int { state.value.changeCount }
 
     /// The root of this file system's own tree, without mounts. Every read and write starts here.
@@ -101,14 +101,14 @@ package final class FileSystem: Sendable {
 
     // MARK: - Postponing
 
-    /// Whether nothing has read or written the files yet, directly or through a mount.
+    /// Whether the files have never been read or written, either directly or through a mount.
     package var isUnused: Bool { state.value.postponed != nil }
 
-    /// Makes `change` just before the first use of the files, or at once if they are in use.
+    /// Applies `change` just before the files are first used, or immediately if they are already in use.
     ///
-    /// Most files of most pods are never opened. `change` must not fail on unused files, and must
-    /// not read the clock or draw random numbers. Mounting one of the `directories` or `files` that
-    /// it creates does not count as a use; their paths must contain no links.
+    /// Most files of most pods are never opened. `change` must not fail on unused files, and must not read the clock or
+    /// draw random numbers. `directories` and `files` list paths that `change` creates. These paths must contain no
+    /// links, and mounting them does not trigger `change`.
     package func beforeUse(
         directories: [String] = [], files: [String] = [], _ change: @escaping Change
     ) throws(FileError) {
@@ -120,7 +120,7 @@ package final class FileSystem: Sendable {
         for path in files { state.value.postponed?.isDirectory[path] = false }
     }
 
-    /// Whether postponed changes will make `path` a directory; nil if that needs a walk to decide.
+    /// Whether `path` will be a directory after the postponed changes; nil if only a path lookup can tell.
     func willBeDirectory(_ path: String) -> Bool? {
         isUnused && path == "/" ? true : state.value.postponed?.isDirectory[path]
     }
@@ -171,12 +171,12 @@ package final class FileSystem: Sendable {
         try walk(path, followsLast: path.hasSuffix("/")).status
     }
 
-    /// Whether nothing can be changed at `path`, whatever its permissions.
+    /// Whether `path` is read-only regardless of its permission bits.
     package func isReadOnly(_ path: String) throws(FileError) -> Bool { try walk(path).isReadOnly }
 
     package func exists(_ path: String) -> Bool { (try? walk(path)) != nil }
 
-    /// `path` without links, `.` and `..`.
+    /// Returns `path` with links, `.` and `..` resolved.
     package func realPath(_ path: String) throws(FileError) -> String {
         Self.join(try walk(path).visible)
     }
@@ -241,7 +241,7 @@ package final class FileSystem: Sendable {
                     isPostponed ? .max : max(before, Self.room(forFileOf: bytes.count, in: budget))
                 let most = min(room, Defaults.fileSizeMaxBytes)
                 let isTooBig = bytes.count > most
-                // Copy, because an array that is only shortened keeps its memory.
+                // Copy the bytes, because shortening an array in place does not free its memory.
                 if isTooBig { bytes = Array(bytes[..<most]) }
                 node.kind = .file(bytes)
                 node.share = budget.share(bytes.count)
@@ -258,7 +258,7 @@ package final class FileSystem: Sendable {
         }
     }
 
-    /// The error for a write beyond Kubarium's own limits. Notes a gap, because `df` still shows free space.
+    /// The error for a write beyond Kubarium's own limits. Also records a gap, because `df` still shows free space.
     private func limitReached() -> FileError {
         let each = Defaults.fileSizeMaxBytes >> 20
         let all = Defaults.allFilesMaxBytes >> 20
@@ -269,14 +269,14 @@ package final class FileSystem: Sendable {
         return .noSpace
     }
 
-    /// The bytes left in `budget` for a file of size `count`. Small files may use the reserve.
+    /// How many bytes of `budget` are available to a file of size `count`. Small files may use the reserve.
     private static func room(forFileOf count: Int, in budget: ByteBudget) -> Int {
         let reserve = count <= Defaults.smallFileBytes ? Defaults.smallFilesReserveBytes : 0
         return max(0, Defaults.allFilesMaxBytes + reserve - budget.used)
     }
 
-    /// Turns an outside file into an ordinary file before a write. With `keepsContent`, this counts
-    /// as a read of the outside content.
+    /// Turns an outside file into an ordinary file before a write. With `keepsContent`, the journal records a read of
+    /// the outside content.
     private func disown(_ target: Target, _ path: String, keepsContent: Bool) throws(FileError) {
         if keepsContent { _ = try read(path) }
         let number = target.owner.takeNumber()
@@ -290,8 +290,8 @@ package final class FileSystem: Sendable {
         try add(path, .generated(make), mode: mode)
     }
 
-    /// Adds a read-only directory that `fill` builds at each lookup, or once per `version` if that
-    /// is given. Its files have the time of the lookup.
+    /// Adds a read-only directory whose content `fill` builds. `fill` runs at each lookup or, if `version` is given,
+    /// once per version. The files' modification time is the time of the lookup.
     package func addView(
         _ path: String, version: (@Sendable () -> Int)? = nil,
         _ fill: @escaping @Sendable (FileSystem) throws -> Void
@@ -383,7 +383,7 @@ package final class FileSystem: Sendable {
         try detach(place)
     }
 
-    /// Renames, replacing a file of that name; atomic, as the kubelet's `..data` needs.
+    /// Renames a file, and replaces any file at `newPath`. This is atomic, as the kubelet's `..data` link requires.
     package func rename(_ path: String, to newPath: String) throws(FileError) {
         let place = try walk(path, followsLast: false)
         let (parent, name) = try placeForNew(newPath)
@@ -395,7 +395,7 @@ package final class FileSystem: Sendable {
             if old.number == place.node.number, parent.owner === place.owner { return }
         }
         try detach(place)
-        // Count this as a read, because a replay needs the content under its new name.
+        // Record the rename as a read, because a replay needs the content under the new name.
         place.owner.journal?.noteRead(place.node)
         try setEntry(name, of: Target(parent), to: place.node)
         guard case .file = place.node.kind else { return }
@@ -429,8 +429,8 @@ package final class FileSystem: Sendable {
 
     // MARK: - Changing the tree
 
-    /// The target of a change: a `Place` without its node, because holding the node would force a
-    /// copy on write.
+    /// The target of a change. Unlike `Place`, it does not hold the node, because an extra reference would force a copy
+    /// on write.
     private struct Target {
         var owner: FileSystem
         var path: [String]
@@ -475,7 +475,7 @@ package final class FileSystem: Sendable {
         try setEntry(name, of: directory, to: node)
     }
 
-    /// This is a function of its own, so that the directory's node is released before `add` changes it.
+    /// This is a separate function so that the directory's node is released before `add` changes the directory.
     private func newEntry(
         _ path: String, _ kind: FileNode.Kind, mode: UInt16, followsLast: Bool
     ) throws(FileError) -> (directory: Target, name: String, node: FileNode) {

@@ -6,15 +6,15 @@ package import Simulation
 /// files count only against the limits of pods and volumes. Each of those holds at most 64 MiB, and
 /// all together 512 MiB; a write beyond that is refused by name.
 package final class HostDisk: Sendable {
-    /// Unit: bytes, like all sizes in this class.
+    /// The size of the disk. All sizes in this class are in bytes.
     package static let capacity = 100 << 30
-    /// What the operating system and the images take.
+    /// The space that the operating system and the images use.
     package static let systemBytes = 9 << 30
 
     /// The file systems on which large files have been allocated.
     private let users: Confined<[FileSystem]>
 
-    /// A disk with only the system on it.
+    /// Creates a disk that holds only the system.
     package init(_ simulation: Simulation) {
         users = Confined(simulation, [])
     }
@@ -31,7 +31,7 @@ package final class HostDisk: Sendable {
 
     /// Makes `path` a file of `count` zeros.
     ///
-    /// - Throws: `.noSpace` if the file does not fit. It then takes all free space.
+    /// - Throws: `.noSpace` if the file does not fit. The file then uses all remaining space.
     package func allocate(_ count: Int, at path: String, in files: FileSystem) throws(FileError) {
         try files.write(path, [])
         let free = available

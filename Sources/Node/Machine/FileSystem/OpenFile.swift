@@ -1,23 +1,23 @@
 import Encoding
 import Simulation
 
-/// A file that is open for writing. It follows the inode, not the name.
+/// A file that is open for writing. Writes go to the inode, not to the path.
 ///
 /// After `mv log log.1`, writes go to `log.1`. After `rm log`, they succeed and go nowhere.
 ///
 /// Differs: a removed file frees its space at once, even if a process still has it open.
 package final class OpenFile: Sendable {
     private struct Location {
-        /// The path in the file system of the process that opened the file.
+        /// The file's path as seen by the process that opened the file.
         var path: String
         var inode: UInt64
     }
     private let files: FileSystem
     /// The file system that has the inode.
     private let owner: FileSystem
-    /// The path at which it was opened, without links.
+    /// The path at which the file was opened, with links resolved.
     private let originalPath: [String]
-    /// Nil once the file has been removed.
+    /// The file's current location; nil after the file has been removed.
     private let location: Confined<Location?>
 
     /// Opens the existing file at `path` of `files`.
@@ -29,7 +29,7 @@ package final class OpenFile: Sendable {
         location = Confined(files.simulation, Location(path: path, inode: place.node.number))
     }
 
-    /// Adds to the end of the file, whatever its name is now.
+    /// Appends to the file, even if the file has been renamed.
     package func append(_ bytes: [UInt8]) throws(FileError) {
         guard let known = location.value else { return }
         location.value = try find(known)
@@ -54,7 +54,7 @@ package final class OpenFile: Sendable {
         return pathAfterRename(of: known.inode).map { Location(path: $0, inode: known.inode) }
     }
 
-    /// Searches the mount in which the file was opened, because a rename never leaves it.
+    /// Finds the file's new path. Only the original mount is searched, because a rename cannot cross mounts.
     private func pathAfterRename(of inode: UInt64) -> String? {
         if owner === files, let names = owner.rootNode.names(leadingTo: inode) {
             return FileSystem.join(names)

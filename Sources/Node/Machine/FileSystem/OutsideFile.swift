@@ -1,7 +1,7 @@
 import Encoding
 import Simulation
 
-/// A file of the real machine, at a path that a simulated machine mirrors.
+/// A file on the real machine that is mirrored into a simulated machine.
 package enum OutsideFile: Hashable, Sendable, Codable {
     case file([UInt8], isExecutable: Bool)
     /// A file of which only the size is known. It reads as zeros.
@@ -18,8 +18,8 @@ extension FileNode {
 }
 
 extension FileSystem {
-    /// Puts `file` at `path` with the number `inode`. Directory times and later inode numbers are
-    /// not affected. A non-empty directory at `path` is not replaced.
+    /// Puts `file` at `path` and gives it the inode number `inode`. Directory times and later inode numbers are not
+    /// affected. A non-empty directory at `path` is not replaced.
     ///
     /// - Throws: If the parent is not a directory, or its path contains a link.
     package func take(_ file: OutsideFile, at path: String, inode: UInt64) throws(FileError) {
@@ -28,7 +28,7 @@ extension FileSystem {
         let old = rootNode.descendant(parent[...])?[name]
         let isOwn = old.map { !$0.isFromOutside } ?? false
         if file == .folder, old?.entries != nil { return }
-        // The file replaces one of the machine's own files, so a replay needs it.
+        // The outside file replaces one of the machine's own files, so a replay needs the outside file.
         if isOwn { journal?.noteSeen(inode) }
         if let old, old.entries?.isEmpty == false {
             journal?.noteListed(old)

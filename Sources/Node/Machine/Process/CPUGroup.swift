@@ -1,12 +1,12 @@
 package import Simulation
 
-/// Counts and limits the processor time of a container's processes, like a CPU cgroup.
+/// Measures and limits the processor time of a container's processes, like a CPU cgroup.
 ///
-/// A *spinning* thread uses CPU time without running any code, and so do the requests that
-/// `traffic` counts without sending. All other work is *computed*: it really runs, and is delayed
-/// to fit the container's share of the node's `Processors`.
+/// A *spinning* thread uses CPU time without running any code. An *unsent* request, which `traffic` counts but does not
+/// send, also uses CPU time without running code. All other work is *computed*: it really runs, and is delayed to fit
+/// the container's share of the node's `Processors`.
 package final class CPUGroup: Sendable {
-    /// Unit: thousandths of a CPU. A limit of 0 means no limit.
+    /// The request and the limit, in thousandths of a CPU. A limit of 0 means no limit.
     package typealias Resources = (request: Int, limit: Int)
 
     /// The request and the limit of a pod's cgroup, which the pod's containers share.
@@ -20,7 +20,7 @@ package final class CPUGroup: Sendable {
         }
     }
 
-    /// How much the CPU limit has throttled the container. Unit: seconds.
+    /// How much the CPU limit has throttled the container, in seconds.
     package struct Throttling: Sendable {
         /// How long the container was busy while it had a limit.
         package var busy = 0.0
@@ -33,30 +33,30 @@ package final class CPUGroup: Sendable {
     private struct State {
         var resources: Resources
         var pod: Pod?
-        /// The processor time used up to `since`. Unit: seconds.
+        /// The processor time used up to `since`, in seconds.
         var used = 0.0
         var since: SimulatedInstant
-        /// The processor time that one permanently spinning thread would have used. Unit: seconds.
+        /// The processor time that one permanently spinning thread would have used, in seconds.
         var usedByThread = 0.0
         var throttling = Throttling()
         /// How much `throttling` grows per second.
         var throttlingRate = Throttling()
         var spinning = 0
-        /// The processor time per second that unsent requests need.
+        /// The processor time that the unsent requests need in each second.
         var unsent = Duration.zero
-        /// The CPU use of the spinning threads and the unsent requests. Unit: CPUs.
+        /// The CPU use of the spinning threads and the unsent requests, in CPUs.
         var countedRate = 0.0
         var shareOfThread = 0.0
-        /// The recent demand of computed work. Unit: CPUs.
+        /// The recent demand of computed work, in CPUs.
         var computing = 0.0
-        /// The recent CPU use of computed work. Unit: CPUs.
+        /// The recent CPU use of computed work, in CPUs.
         var computedRate = 0.0
-        /// Computed work since `computing` was last measured.
+        /// The amount of computed work since `computing` was last measured.
         var recent = Duration.zero
         var isMeasured = false
-        /// When the computed work so far will be finished, at the container's share.
+        /// The time at which the container, given its CPU share, will finish all computed work requested so far.
         var busyUntil = SimulatedInstant(secondsSinceEpoch: 0)
-        /// The CPUs that computed work may use, cached for one `Processors.generation`.
+        /// How many CPUs are available for computation; cached until `Processors.generation` changes.
         var allowance = (cpus: 0.0, generation: -1)
     }
 
@@ -64,7 +64,7 @@ package final class CPUGroup: Sendable {
     private let processors: Processors
     private let state: Confined<State>
 
-    /// `pod` is nil if the pod has no resources of its own.
+    /// `pod` is nil if the pod has no pod-level resources.
     package init(
         _ simulation: Simulation, on processors: Processors, _ resources: Resources, pod: Pod? = nil
     ) {
@@ -73,10 +73,10 @@ package final class CPUGroup: Sendable {
         state = Confined(simulation, State(resources: resources, pod: pod, since: simulation.now))
     }
 
-    /// The time since the rates last changed. Unit: seconds.
+    /// The time since the rates last changed, in seconds.
     private var sinceGrant: Double { state.value.since.duration(to: simulation.now).inSeconds }
 
-    /// The processor time used so far. Unit: seconds.
+    /// The processor time used so far, in seconds.
     package var used: Double {
         let load = max(state.value.countedRate, Defaults.restingCPUs)
         return state.value.used + load * sinceGrant
@@ -98,7 +98,7 @@ package final class CPUGroup: Sendable {
         processors.reshare(for: self)
     }
 
-    /// Computes for `duration` on one CPU, which takes longer if the container's share is used up.
+    /// Uses `duration` of CPU time on one CPU. The call takes longer if the container's share is used up.
     func compute(_ duration: Duration) async throws(CancellationError) {
         try await simulation.sleep(for: reserve(duration, burst: .zero))
         state.value.used += duration.inSeconds
@@ -108,7 +108,7 @@ package final class CPUGroup: Sendable {
 
     /// Reports that a request takes `duration` of this container's processor time.
     ///
-    /// - Parameter sender: The request's header `RequestCost.senderHeader`; nil unless `traffic` has sent it.
+    /// - Parameter sender: The value of the header `RequestCost.senderHeader`; nil unless `traffic` sent the request.
     package func noteCost(_ duration: Duration, ofRequestFrom sender: String?) {
         guard let sender else { return }
         processors.note(RequestCost(cpu: self, duration: duration), from: sender)
@@ -128,17 +128,17 @@ package final class CPUGroup: Sendable {
         processors.reshare(for: self)
     }
 
-    /// What each spinning thread gets. Unit: CPUs.
+    /// The number of CPUs that each spinning thread gets.
     var shareOfThread: Double { state.value.shareOfThread }
 
-    /// The processor time that one permanently spinning thread would have used. Unit: seconds.
+    /// The processor time that one permanently spinning thread would have used, in seconds.
     var usedByThread: Double {
         state.value.usedByThread + shareOfThread
             * sinceGrant
     }
 
-    /// Charges `duration` of CPU time, and returns how long that work takes on the clock. As in
-    /// Linux, a short command is not throttled.
+    /// Charges `duration` of CPU time, and returns the duration of the work in simulated time. As in Linux, a short
+    /// command is not throttled.
     func charge(_ duration: Duration) -> Duration {
         state.value.used += duration.inSeconds
         return reserve(duration, burst: Defaults.quotaPeriod)
@@ -150,7 +150,7 @@ package final class CPUGroup: Sendable {
 
     var pod: Pod? { state.value.pod }
 
-    /// Gives the container `share` CPUs from now on.
+    /// Sets the container's share to `share` CPUs.
     func grant(_ share: Double) {
         state.value.usedByThread = usedByThread
         state.value.used = used
@@ -163,7 +163,7 @@ package final class CPUGroup: Sendable {
             busy: hasLimit && share > 0 ? 1 : 0, atLimit: isAtLimit ? 1 : 0,
             waited: isAtLimit ? wanted - limit : 0)
         let spinRate = share > 0 ? share * Double(state.value.spinning) / threads : 0
-        // Unsent requests must not slow computed work, so they get only the rest of the share.
+        // Unsent requests must not slow down the computed work, so they get only the rest of the share.
         let left = max(0, share - spinRate - state.value.computedRate)
         state.value.countedRate = spinRate + min(state.value.unsent.inSeconds, left)
         state.value.shareOfThread = share > 0 ? share / threads : 0
@@ -175,7 +175,7 @@ package final class CPUGroup: Sendable {
         Double(state.value.spinning) + state.value.computing + state.value.unsent.inSeconds
     }
 
-    /// Unit: CPUs.
+    /// The container's limit, in CPUs.
     private var limit: Double { processors.limit(of: state.value.resources) }
 
     private var allowance: Double {
@@ -202,7 +202,7 @@ package final class CPUGroup: Sendable {
         return max(duration, now.duration(to: end))
     }
 
-    /// Reports the demand of computed work to the processors each second, until it is almost zero.
+    /// Once a second, reports the container's demand for computation to `Processors`, until the demand is almost zero.
     @Sendable private func measureDemand() async {
         repeat {
             state.value.recent = .zero

@@ -17,7 +17,7 @@ package struct CapabilitySet: OptionSet, Sendable, Hashable {
     package static let systemAdmin = Self(named: ["SYS_ADMIN"])
     package static let systemTime = Self(named: ["SYS_TIME"])
 
-    /// Order: by bit number.
+    /// The capability names, ordered by bit number.
     private static let names = """
         CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE
         NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN
@@ -34,7 +34,7 @@ package struct CapabilitySet: OptionSet, Sendable, Hashable {
         rawValue = list.compactMap(Self.names.firstIndex).reduce(0) { $0 | 1 << UInt64($1) }
     }
 
-    /// The bounding set of a container: the most that any of its processes can have.
+    /// The bounding set of a container: the upper limit for the capabilities of its processes.
     package init(boundedBy privileges: SimulatedMachine.Privileges) {
         let added = privileges.addedCapabilities.map { $0.uppercased() }
         let dropped = privileges.droppedCapabilities.map { $0.uppercased() }

@@ -1,9 +1,9 @@
-/// A process's user and capabilities, and what the kernel allows them to do with a file.
+/// A process's user and capabilities, which determine what the kernel allows the process to do with a file.
 ///
 /// Upstream: Linux credentials(7), chown(2) and chmod(2).
 package struct Credentials: Sendable {
     package let user: SimulatedMachine.User
-    /// Empty unless the user is root: Kubernetes sets no ambient capabilities, so `add` does not help other users.
+    /// Empty unless the user is root. Kubernetes sets no ambient capabilities, so `capabilities.add` affects only root.
     package let capabilities: CapabilitySet
 
     package init(_ user: SimulatedMachine.User, _ privileges: SimulatedMachine.Privileges) {
@@ -36,12 +36,12 @@ package struct Credentials: Sendable {
                 && (group == status.group || isMember(of: group))
     }
 
-    /// Whether a signal may be sent to a process that has the credentials `target`: kill(2).
+    /// Whether this process may signal a process that has the credentials `target`. See kill(2).
     package func maySignal(_ target: Credentials) -> Bool {
         user.id == target.user.id || capabilities.contains(.kill)
     }
 
-    /// Whether `/proc` shows the variables and files of a process that has the credentials `target`: ptrace(2).
+    /// Whether this process may see the variables and files of a process with the credentials `target`. See ptrace(2).
     func mayInspect(_ target: Credentials) -> Bool {
         capabilities.contains(.trace)
             || user.id == target.user.id && capabilities.isSuperset(of: target.capabilities)
@@ -52,15 +52,15 @@ package struct Credentials: Sendable {
     }
 }
 
-/// An action that a container's security settings denied to a starting server. `why` explains it.
+/// An action that the container's security settings denied while a server started. The `why` command explains it.
 package enum Denial: Sendable, Hashable {
     /// A write in `directory`, which is on a read-only root or volume.
     case readOnly(directory: String)
-    /// A write in `directory`, whose permissions exclude `user`.
+    /// A write in `directory`, whose permissions do not allow `user` to write.
     case permission(directory: String, user: Int)
     /// A change of the mode of `directory`, which does not belong to `user`.
     case ownership(directory: String, user: Int)
-    /// The denied action needs the first capability. Later startup steps need the others.
+    /// Missing capabilities. The denied action needs the first one, and later startup steps need the others.
     case capabilities([String])
     /// A port below `Privileges.firstUnprivilegedPort`.
     case port(Int)

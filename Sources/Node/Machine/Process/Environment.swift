@@ -7,8 +7,8 @@ package struct Environment: Hashable, Sendable {
     package typealias Variable = (name: String, value: String)
 
     private var entries: [Entry] = []
-    /// An index, used only above `walkedMax` variables. A container has seven for each Service in
-    /// its namespace.
+    /// An index by name, used only if there are more than `walkedMax` variables. A container has seven variables for
+    /// each Service in its namespace.
     private var positions = NameTable<Int>()
     private static let walkedMax = 64
     private struct Entry: Hashable, Sendable {
@@ -64,7 +64,7 @@ package struct Environment: Hashable, Sendable {
     package var variables: [Variable] { entries.map { ($0.name, $0.value) } }
     package var isEmpty: Bool { entries.isEmpty }
 
-    /// Sets all of `other`'s variables, in its order.
+    /// Sets all variables of `other`, in the order that they have in `other`.
     package mutating func merge(_ other: Environment) {
         for entry in other.entries { self[entry.name] = entry.value }
     }

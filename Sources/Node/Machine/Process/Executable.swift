@@ -9,7 +9,7 @@ import Simulation
 /// ```
 package struct Executable: Sendable {
     package var program: any Program
-    /// Begins with the name under which the program was called.
+    /// The arguments. The first one is the name under which the program was called.
     package var arguments: [String]
 
     package init(program: any Program, arguments: [String]) {
@@ -18,9 +18,9 @@ package struct Executable: Sendable {
     }
 }
 
-/// Why a command could not be started; each case has the name or path that it is about.
+/// Why a command could not be started; each case holds the affected name or path.
 package enum LaunchError: Error, Hashable, Sendable {
-    /// No directory of PATH has it.
+    /// The command was not found in any directory of PATH.
     case notInPath(String)
     case noSuchFile(String)
     case permissionDenied(String)
@@ -103,7 +103,7 @@ extension SimulatedMachine {
 
     /// Notes a gap if a scenario's script calls `program` and the host lacks it.
     ///
-    /// A person may have mistyped the name, but a script was written on a host that had the program.
+    /// Typed commands are ignored: a person may mistype a name, but a script's author had the program installed.
     package func noteMissing(_ program: String) {
         if !isContainer, GapLog.script != nil {
             simulation.gaps.note(.package(program), on: hostname)

@@ -20,7 +20,7 @@ package final class Process: Sendable {
         var environment: Environment
         var workingDirectory: String
         var mask: UInt16 = 0o022
-        /// Nil until the process changes its user.
+        /// The credentials after a change of user; nil until the process changes its user.
         var credentials: Credentials?
         var handlers: [Signal: @Sendable () -> Void] = [:]
         var listeners: [Listener] = []
@@ -34,9 +34,9 @@ package final class Process: Sendable {
         package var error: any ByteSink
         /// Set when `input` is a terminal: an interactive shell reads its lines here.
         package var terminal: (any Terminal)?
-        /// Whether `output` goes to `terminal`, so that `ls` and others may format for people.
+        /// Whether `output` goes to `terminal`, in which case programs such as `ls` format their output for people.
         package var isOutputTerminal: Bool
-        /// Whether packets pass to a remote client; nil if the client is on the same machine.
+        /// Returns whether packets reach the remote client; nil if the client is on the same machine.
         package var isConnected: (@Sendable () -> Bool)?
 
         package init(
@@ -50,7 +50,7 @@ package final class Process: Sendable {
             self.isOutputTerminal = isOutputTerminal
         }
 
-        /// The same streams, with all output counted as the work of one process.
+        /// Returns a copy of the streams in which all output is charged to one process's `work`.
         fileprivate func counting(for work: Work, on machine: SimulatedMachine) -> Streams {
             var streams = self
             streams.output = MeteredSink(output, work)
@@ -76,7 +76,7 @@ package final class Process: Sendable {
             State(environment: environment, workingDirectory: workingDirectory))
     }
 
-    /// The same process once it has executed another program: execve(2).
+    /// Creates the replacement for a process that executes another program, as in execve(2).
     ///
     /// The process keeps its PID, working directory and sockets. Signal handlers are reset.
     package init(
@@ -111,22 +111,23 @@ package final class Process: Sendable {
         set { state.value.workingDirectory = newValue }
     }
 
-    /// The permission bits that new files do not get: umask(2). Children inherit it.
+    /// The umask: the permission bits that new files do not get. Child processes inherit the mask.
     package var mask: UInt16 {
         get { state.value.mask }
         set { state.value.mask = newValue }
     }
 
-    /// The process's user and capabilities. They are the machine's until `changeUser` is called.
+    /// The process's user and capabilities. Until `changeUser` is called, these are the machine's credentials.
     package var credentials: Credentials { state.value.credentials ?? machine.credentials }
 
-    /// Makes the process run as `user` from now on, as setuid(2) does.
+    /// Switches the process to `user`, as setuid(2) does.
     package func changeUser(to user: SimulatedMachine.User) {
         state.value.credentials = Credentials(user, machine.privileges)
         machine.processes.show(user: user, of: id)
     }
 
-    /// Writes a file. The file, if it is new, and the directories that `withParents` creates belong to the process's user.
+    /// Writes a file. If the file is new, the process's user becomes its owner. That user also owns any directories
+    /// that `withParents` creates.
     package func writeOwnFile(_ path: String, _ bytes: [UInt8], withParents: Bool = false)
         throws(FileError)
     {
@@ -221,7 +222,7 @@ extension Process {
         start(try executable(for: words), environment: environment)
     }
 
-    /// Resolves a command line for this process; the shell runs a text file that has no `#!` line.
+    /// Resolves a command line for this process. A text file without a `#!` line is run as a shell script.
     package func executable(for words: [String]) throws(LaunchError) -> Executable {
         try machine.executable(
             for: words, path: environment["PATH"] ?? "/usr/bin:/bin",
@@ -273,7 +274,7 @@ package struct ProgramCatalog: Sendable {
 
     /// Sets the kind of the programs `names`. The default kind is `.acts`.
     ///
-    /// A name with one argument, such as `step --list`, gives that use a kind of its own.
+    /// A name may include one argument, as in `step --list`. The kind then applies only to calls with that argument.
     package mutating func declare(_ kind: ProgramKind, _ names: [String]) {
         for name in names { kinds[name] = kind }
     }

@@ -43,14 +43,14 @@ package final class ProcessTable: Sendable {
     /// The processes, sorted by PID.
     package var all: [Entry] { state.value.entries.values.sorted { $0.id < $1.id } }
 
-    /// The processes in `all` and in the host's containers, sorted by PID.
+    /// The processes in `all`, plus the processes of the host's containers, sorted by PID.
     package var visible: [Entry] {
         (state.value.entries.values + state.value.guests.values.map(\.entry)).sorted {
             $0.id < $1.id
         }
     }
 
-    /// The CPU use of all processes on the host, including those in containers. Unit: CPUs.
+    /// The CPU use of all processes on the host, including container processes, measured in CPUs.
     package var hostLoad: Double {
         let table = host ?? self
         return table.visible.reduce(0) { $0 + (table[$1.id]?.process.work.load ?? 0) }
@@ -66,9 +66,8 @@ package final class ProcessTable: Sendable {
 
     /// Starts `program` as a new process of `machine` and returns at once.
     ///
-    /// `isInBackground` means that no user waits for the process or its children. `isSystem` takes
-    /// the PID from a separate range, so that the PIDs of typed commands do not depend on cluster
-    /// activity.
+    /// `isInBackground` means that no user waits for the process or its children. With `isSystem`, the PID comes from a
+    /// separate range, so that the PIDs of typed commands do not depend on cluster activity.
     package func start(
         _ program: any Program, arguments: [String], environment: Environment,
         workingDirectory: String, streams: Process.Streams, on machine: SimulatedMachine,
@@ -115,14 +114,14 @@ package final class ProcessTable: Sendable {
     /// The number that the next process gets.
     package var nextID: Int { state.value.nextID }
 
-    /// Frees the PIDs from `id` on, unless one of them is still running, so that inspecting a
-    /// machine leaves no gap in its PIDs.
+    /// Makes `id` and all higher PIDs available again, so that inspecting a machine leaves no gap in its PIDs. Does
+    /// nothing if a process with one of these PIDs is still running.
     package func reuse(from id: Int) {
         guard state.value.entries.keys.allSatisfy({ $0 < id || $0 >= nextID }) else { return }
         state.value.nextID = min(id, state.value.nextID)
     }
 
-    /// The process with this number, while it runs.
+    /// The process with this PID; nil if it is not running.
     package subscript(id: Int) -> RunningProcess? {
         state.value.running[id] ?? state.value.guests[id]?.running
     }
@@ -156,15 +155,15 @@ package final class ProcessTable: Sendable {
         for child in all where child.parent == id { setStopped(isStopped, child.id) }
     }
 
-    /// Kills the processes that count against `memory`, as the OOM killer does.
+    /// Kills the processes in the memory group `memory`, as the OOM killer does.
     func killAll(in memory: MemoryGroup) {
         for entry in all where self[entry.id]?.process.machine.memory === memory {
             self[entry.id]?.signal(.kill)
         }
     }
 
-    /// Kills all processes, as when a container ends. With `machine`, kills only that container's
-    /// processes, for pods that share a process namespace.
+    /// Kills all processes, as when a container ends. In a pod with a shared process namespace, pass `machine` to kill
+    /// only that container's processes.
     package func killAll(of machine: SimulatedMachine? = nil) {
         for id in state.value.running.keys.sorted() {
             guard let running = state.value.running[id] else { continue }
@@ -173,7 +172,7 @@ package final class ProcessTable: Sendable {
     }
 }
 
-/// The signals that matter here, with Linux's numbers.
+/// The signals that the simulation supports, with their Linux numbers.
 package enum Signal: Int, Sendable {
     case hangUp = 1
     case interrupt = 2
@@ -223,8 +222,8 @@ package final class RunningProcess: Sendable {
     package func signal(_ signal: Signal) {
         guard state.value.exitCode == nil else { return }
         if signal != .kill, let handler = process.handler(of: signal) { return handler() }
-        // Linux ignores signals without a handler for process 1 of a PID namespace: `sleep` as a
-        // container's command dies only of SIGKILL, after the grace period.
+        // Linux ignores a signal to PID 1 of a namespace unless the process has a handler. So if a container's command
+        // is `sleep`, only the SIGKILL after the grace period ends it.
         if signal != .kill, process.id == 1, process.parent == 0 { return }
         state.value.fatalSignal = signal
         state.value.task?.cancel()
@@ -236,10 +235,10 @@ package final class RunningProcess: Sendable {
     /// Whether the process is being ended by a signal that it does not handle, such as SIGKILL.
     package var isKilled: Bool { state.value.fatalSignal != nil }
 
-    /// The exit code, once there is one.
+    /// The exit code; nil while the process is running.
     package var exitCode: Int32? { state.value.exitCode }
 
-    /// Waits for the end and gives the exit code.
+    /// Waits until the process ends, and returns its exit code.
     package func wait() async throws(CancellationError) -> Int32 {
         while true {
             if let code = state.value.exitCode { return code }
@@ -249,15 +248,15 @@ package final class RunningProcess: Sendable {
 }
 
 extension Process {
-    /// Runs `program` as this process, which owns the sockets that it opens.
+    /// Runs `program` as this process, so that the process owns the sockets that the program opens.
     package func run(_ program: any Program) async -> Int32 {
         let owner = Socket.Owner(
             name: Path.name(arguments.first ?? ""), processID: machine.processes[id]?.hostID ?? id)
         return await Socket.Owner.$current.withValue(owner) { await program.run(self) }
     }
 
-    /// On SIGTERM or SIGINT, cancels `run` and uses its result as the exit code. Use this if the
-    /// real program handles these signals.
+    /// On SIGTERM or SIGINT, cancels the program's `run`, and uses the result of `run` as the exit code. Use this if
+    /// the real program handles these signals.
     package func endOnRequest(by signals: [Signal] = [.terminate, .interrupt]) {
         for signal in signals {
             handle(signal) { [processes = machine.processes, id] in processes[id]?.finish() }

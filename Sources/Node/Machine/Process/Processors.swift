@@ -2,17 +2,17 @@ package import Simulation
 
 /// The CPUs of a node, which busy containers share in proportion to their CPU requests.
 ///
-/// A pod with resources of its own competes as a whole, and its containers divide its share.
+/// A pod with pod-level resources competes as one unit, and its containers divide the pod's share.
 ///
 /// Differs: all containers of a node compete on one level, whatever their pod's QoS class. Components of the
 /// cluster, and processes of the host, take no share.
 package final class Processors: Sendable {
-    /// What a container would use if it were alone, in CPUs, and its weight.
+    /// A container's weight, and the number of CPUs that the container would use without competition.
     typealias Claim = (demand: Double, weight: Double)
 
     let count: Double
     private let state: Confined<(busy: [CPUGroup], generation: Int)>
-    /// The cost of each sender's last request, until the sender takes it.
+    /// The cost of each sender's last request, kept until `takeRequestCost` removes it.
     private let requestCosts: Confined<[String: RequestCost]>
 
     package init(_ simulation: Simulation, count: Int) {
@@ -23,15 +23,15 @@ package final class Processors: Sendable {
 
     func note(_ cost: RequestCost, from sender: String) { requestCosts.value[sender] = cost }
 
-    /// Removes and returns what the last request of `sender` has cost a container of this node.
+    /// Removes and returns the CPU cost of the last request from `sender` to a container on this node.
     package func takeRequestCost(of sender: String) -> RequestCost? {
         requestCosts.value.removeValue(forKey: sender)
     }
 
-    /// Changes whenever the shares do.
+    /// A counter that changes whenever the shares change.
     var generation: Int { state.value.generation }
 
-    /// The most that a cgroup with `resources` can use. Unit: CPUs.
+    /// The maximum number of CPUs that a cgroup with `resources` can use.
     func limit(of resources: CPUGroup.Resources) -> Double {
         resources.limit > 0 ? min(Double(resources.limit) / 1000, count) : count
     }
@@ -52,15 +52,15 @@ package final class Processors: Sendable {
         state.value = (busy.filter { $0.claim.demand > 0 }, generation + 1)
     }
 
-    /// What `group` would get if it claimed `claim`. Unit: CPUs.
+    /// The number of CPUs that `group` would get if it made `claim`.
     func share(of group: CPUGroup, claiming claim: Claim) -> Double {
         let others = state.value.busy.filter { $0 !== group }
         return shares(among: [group] + others, claims: [claim] + others.map(\.claim))[0]
     }
 
-    /// What each of `groups` gets for its claim. Unit: CPUs.
+    /// The number of CPUs that each of `groups` gets for its claim.
     private func shares(among groups: [CPUGroup], claims: [Claim]) -> [Double] {
-        // The indices of the groups that compete together: those of one pod, or a single one.
+        // Each competitor is either one pod or one standalone group. `members` holds the indices of its groups.
         var competitors: [(pod: CPUGroup.Pod?, members: [Int])] = []
         for (index, group) in groups.enumerated() {
             if let pod = group.pod,
@@ -85,7 +85,7 @@ package final class Processors: Sendable {
         return result
     }
 
-    /// Divides `capacity` by weight. No claim gets more than its demand; others get the rest.
+    /// Divides `capacity` by weight. No claim gets more than its demand; the other claims share the surplus.
     static func shares(of capacity: Double, among claims: [Claim]) -> [Double] {
         var left = capacity
         var weights = claims.reduce(0) { $0 + $1.weight }

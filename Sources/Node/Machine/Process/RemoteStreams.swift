@@ -3,8 +3,8 @@ import Simulation
 
 /// Carries the streams of a command that runs for a client on another machine, as with `ssh` and `kubectl exec`.
 ///
-/// While a cut or a packet rule blocks the connection, the command keeps running, and its output is held
-/// as in a socket's send buffer. The client gets that output when packets pass again.
+/// While a network cut or a packet rule blocks the connection, the command keeps running, and its output is held as in
+/// a socket's send buffer. The client gets that output when packets pass again.
 package final class RemoteStreams: Sendable {
     private struct State {
         var held: [(sink: any ByteSink, bytes: [UInt8])] = []
@@ -27,7 +27,7 @@ package final class RemoteStreams: Sendable {
         progress = WaitQueue(simulation)
     }
 
-    /// The streams to give the command, for a client that has `streams`.
+    /// Returns the command's streams, which are connected to the client's `streams`.
     package func carrying(_ streams: Process.Streams) -> Process.Streams {
         var carried = streams
         if streams.input is BytePipe { carried.input = route.carrying(streams.input) }
@@ -37,7 +37,7 @@ package final class RemoteStreams: Sendable {
         return carried
     }
 
-    /// Returns when no output is held any more.
+    /// Waits until no output is held.
     package func flush() async throws(CancellationError) {
         while state.value.delivery != nil { try await progress.wait() }
     }

@@ -13,7 +13,7 @@ package final class SimulatedMachine: Sendable {
     package var hostname: String { place.hostname }
     package let programs: ProgramCatalog
     package let processes: ProcessTable
-    /// Unit: seconds east of UTC; containers run on UTC.
+    /// The time zone in seconds east of UTC. Containers use UTC.
     package let secondsFromUTC: Int
     /// The user that processes run as: `root`, or the image's user.
     package let user: User
@@ -22,18 +22,18 @@ package final class SimulatedMachine: Sendable {
     package let privileges: Privileges
     /// The credentials with which the machine's processes start.
     package let credentials: Credentials
-    /// The last action that the machine's security settings denied to a server.
+    /// The most recent server action that was denied by the machine's security settings.
     package let denial: Confined<Denial?>
-    /// Nil on hosts, where memory is not counted.
+    /// The container's memory group; nil on hosts, where memory is not counted.
     package let memory: MemoryGroup?
-    /// Nil on hosts.
+    /// The container's CPU group; nil on hosts.
     package let cpu: CPUGroup?
 
     /// Security settings that apply to processes in addition to their user's permissions.
     package struct Privileges: Sendable, Hashable {
         /// Whether processes have the same rights on the machine as the host's root user.
         package var isPrivileged = false
-        /// Setuid programs run as the caller, not as their owner: `no_new_privs` of prctl(2).
+        /// Whether setuid programs run as the caller instead of their owner. See `no_new_privs` in prctl(2).
         package var hasNoNewPrivileges = false
         /// Whether a seccomp(2) filter blocks uncommon system calls.
         package var isFiltered = false
@@ -43,7 +43,7 @@ package final class SimulatedMachine: Sendable {
         package var droppedCapabilities = [String]()
         /// Ports below this one need NET_BIND_SERVICE: `net.ipv4.ip_unprivileged_port_start`.
         package var firstUnprivilegedPort = 0
-        /// Outside the host's namespace, even a privileged process has no rights on the host.
+        /// The user namespace. Outside the host's namespace, even a privileged process has no rights on the host.
         package var userNamespace = UserNamespace.host
 
         package init() {}
@@ -76,9 +76,9 @@ package final class SimulatedMachine: Sendable {
     package struct Hardware: Sendable {
         package var kernelRelease = "5.15.0-67-generic"
         package var cpus = 4
-        /// Unit: bytes.
+        /// The amount of memory in bytes.
         package var memoryBytes = 8 << 30
-        /// Nil where no disk space is counted.
+        /// The machine's disk; nil if disk space is not counted.
         package var disk: HostDisk?
 
         package init() {}

@@ -10,19 +10,19 @@ import Simulation
 package final class Work: Sendable {
     fileprivate let simulation: Simulation
     private let cpu: CPUGroup?
-    /// Whether no user waits for the process, as for a container's main process or a job with `&`.
+    /// Whether the process runs with no user waiting for it, like a container's main process or a job with `&`.
     package let isInBackground: Bool
     private let state: Confined<State>
 
     private struct State {
-        /// The work done since the clock last advanced. Unit: bytes moved.
+        /// The work done since the clock last advanced, in bytes moved.
         var pending = 0
         /// Set while the process is stopped.
         var resumption: WaitQueue?
         var spinning = 0
-        /// The CPU time of computed work during the clock's `second`, and the second before.
+        /// The CPU time of computed work during the simulated second `second`, and during the second before it.
         var computed = (second: 0, during: Duration.zero, before: Duration.zero)
-        /// The process's CPU time until `threadClock` showed `upTo`, and that of its finished children. Unit: seconds.
+        /// CPU seconds. `own` is this process's time when `threadClock` read `upTo`; `children` sums finished children.
         var time = (own: 0.0, upTo: 0.0, children: 0.0)
     }
 
@@ -51,12 +51,12 @@ package final class Work: Sendable {
         while let queue = state.value.resumption { try await queue.wait() }
     }
 
-    /// What the process uses, as `top` shows it. Unit: CPUs.
+    /// The process's current CPU use in CPUs, as `top` shows it.
     package var load: Double {
         runningThreads * (cpu?.shareOfThread ?? 1) + computedByNow.before.inSeconds
     }
 
-    /// The processor time of the process so far. Unit: seconds.
+    /// The processor time of the process so far, in seconds.
     package var used: Double {
         state.value.time.own + runningThreads * (threadClock - state.value.time.upTo)
     }
@@ -64,7 +64,7 @@ package final class Work: Sendable {
     /// `used` plus the processor time of finished children.
     package var usedWithChildren: Double { used + state.value.time.children }
 
-    /// The letter of `ps` and `top`: stopped, running or sleeping.
+    /// The state letter that `ps` and `top` show for a stopped, running or sleeping process.
     package var stateLetter: String {
         isStopped ? "T" : state.value.spinning > 0 || load >= Defaults.noticedCPUs ? "R" : "S"
     }
@@ -99,13 +99,13 @@ package final class Work: Sendable {
         state.value.time.own += duration.inSeconds
     }
 
-    /// Computes for `duration` on one CPU of its container.
+    /// Uses `duration` of CPU time on one of the container's CPUs.
     package func compute(_ duration: Duration) async throws(CancellationError) {
         try await cpu?.compute(duration)
         note(duration)
     }
 
-    /// Charges `duration` of processor time, and waits for it now.
+    /// Charges `duration` of processor time, and immediately waits for that time to pass.
     package func pass(_ duration: Duration) async throws(CancellationError) {
         note(duration)
         let duration = cpu?.charge(duration) ?? duration
@@ -131,7 +131,7 @@ package final class Work: Sendable {
         try await wait()
     }
 
-    /// Simulates an endless loop without effects: counts as busy until `wait` returns.
+    /// Simulates an endless loop without effects: the process appears busy until `wait` returns.
     ///
     /// In the foreground, `Simulation.workTime` grows as if the loop really ran.
     package func spinAsBusyLoop(until wait: () async throws(CancellationError) -> Void)
@@ -155,7 +155,7 @@ package final class Work: Sendable {
         throw CancellationError()
     }
 
-    /// Lets the time pass that moving `bytes` would take.
+    /// Waits for as long as moving `bytes` would take.
     package func pass(bytes: Int) async throws(CancellationError) {
         var rest = Defaults.workSlice * (Double(bytes) / Double(Defaults.workSliceBytes))
         while rest > .zero {
@@ -164,7 +164,7 @@ package final class Work: Sendable {
         }
     }
 
-    /// Counts bytes that were moved; time passes once they make up a slice.
+    /// Counts bytes that were moved. Simulated time passes whenever the count reaches a full slice.
     package func count(bytes: Int) async throws(CancellationError) {
         state.value.pending += max(1, bytes)
         guard state.value.pending >= Defaults.workSliceBytes else { return }
@@ -172,7 +172,7 @@ package final class Work: Sendable {
         try await pass(Defaults.workSlice)
     }
 
-    /// Counts steps of a computation, each as long as moving `Defaults.stepBytes`.
+    /// Counts steps of a computation. Each step takes as long as moving `Defaults.stepBytes` bytes.
     package func count(steps: Int) async throws(CancellationError) {
         try await count(bytes: steps * Defaults.stepBytes)
     }
@@ -182,10 +182,10 @@ package final class Work: Sendable {
 struct MeteredSink: ByteSink {
     private let sink: any ByteSink
     private let work: Work
-    /// Set for standard error, so that refusals are noted even if the output is discarded.
+    /// The machine that records refusals, even if the output is discarded. Nil unless this sink is standard error.
     private let machine: SimulatedMachine?
 
-    /// If `sink` is inherited from a parent, its output counts only for the new process.
+    /// If `sink` is inherited from a parent process, writes are charged to `work` and not to the parent.
     init(_ sink: any ByteSink, _ work: Work, errorsOf machine: SimulatedMachine? = nil) {
         self.sink = Self.unwrapping(sink)
         self.work = work

@@ -1,14 +1,14 @@
 import PodNetwork
 package import Simulation
 
-/// The log of a host's services, as `journalctl` reads it; it keeps `Defaults.journalLines`.
+/// The log of a host's services, which `journalctl` reads. It keeps the last `Defaults.journalLines` lines.
 package final class Journal: Sendable {
-    /// One line.
+    /// One line of the journal.
     package struct Entry: Sendable {
         package let instant: SimulatedInstant
-        /// The service that wrote the line, or that it is about.
+        /// The service that wrote the line, or that the line is about.
         package let unit: String
-        /// `kubelet[20002]`
+        /// The program and the PID that wrote the line, such as `kubelet[20002]`.
         package let writer: String
         package let text: String
     }
@@ -26,7 +26,7 @@ package final class Journal: Sendable {
     /// The number of the next entry.
     package var end: Int { state.value.dropped + state.value.entries.count }
 
-    /// The entries from number `start` on that are still kept.
+    /// The retained entries whose number is at least `start`.
     package func entries(from start: Int = 0) -> ArraySlice<Entry> {
         state.value.entries.dropFirst(max(0, start - state.value.dropped))
     }

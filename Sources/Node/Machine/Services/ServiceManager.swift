@@ -23,14 +23,14 @@ package final class ServiceManager: Sendable {
         fileprivate var supervisor: Task<Void, Never>?
     }
 
-    /// A link in this directory enables a service.
+    /// A service is enabled if this directory has a link to it.
     package static let wanted = "/etc/systemd/system/multi-user.target.wants"
 
     package let journal: Journal
     private let machine: SimulatedMachine
     private let services: Confined<[String: Service]>
 
-    /// Starts process 1 of `machine`, and no service.
+    /// Starts PID 1 of `machine`, but does not start any service yet.
     package init(_ machine: SimulatedMachine) {
         self.machine = machine
         journal = Journal(machine.simulation)
@@ -73,7 +73,7 @@ package final class ServiceManager: Sendable {
             machine.simulation.gaps.note(
                 .setting(setting, owner: "\(name).service"), on: machine.hostname)
         }
-        // What a service does later is not caused by the command that started it.
+        // Do not attribute the service's later actions to the command that started the service.
         Cause.$current.withValue(nil) {
             TypedWork.apart {
                 launch(name)
@@ -131,7 +131,7 @@ package final class ServiceManager: Sendable {
         }
     }
 
-    /// `code=exited, status=1/FAILURE`
+    /// Formats an exit code as systemd does: `code=exited, status=1/FAILURE`.
     package static func text(ofExit code: Int32) -> String {
         if code == 137 { return "code=killed, status=9/KILL" }
         return "code=exited, status=\(code)/" + ([0: "SUCCESS", 203: "EXEC"][code] ?? "FAILURE")
@@ -180,7 +180,7 @@ package final class ServiceManager: Sendable {
     }
 }
 
-/// Process 1 of a host; `ServiceManager` does its work.
+/// Process 1 of a host. The actual work is done by `ServiceManager`.
 private struct InitProgram: Program {
     func run(_ process: Process) async -> Int32 {
         await process.simulation.waitUntilCancelled()

@@ -7,7 +7,7 @@ import Simulation
 /// Differs: of a unit file only `Description`, `ExecStart`, `Environment`, `EnvironmentFile`, `Restart` and `RestartSec`
 /// act. Settings for order, logging and tuning are announced; a service with any other setting does not start.
 package struct UnitFile: Sendable, Equatable {
-    /// One file.
+    /// One file: the unit file or a drop-in.
     package struct Part: Sendable, Equatable {
         package let path: String
         package let text: String
@@ -15,9 +15,9 @@ package struct UnitFile: Sendable, Equatable {
 
     /// The unit file, then its drop-ins in the order of their names.
     package let parts: [Part]
-    /// Shape: setting name to values. An empty value clears the earlier values.
+    /// The values of each setting, by name. An empty value clears the earlier values.
     private var settings: [String: [String]] = [:]
-    /// The settings in the files that have no effect here, in their order.
+    /// The settings that Kubarium ignores, in the order in which they appear in the files.
     private var others: [Setting] = []
 
     private struct Setting: Sendable, Equatable {
@@ -25,7 +25,7 @@ package struct UnitFile: Sendable, Equatable {
         let value: String
     }
 
-    /// A file in the first directory hides one of the same name in the second.
+    /// The directories of unit files. A file in the first directory overrides a same-named file in the second.
     package static let directories = ["/etc/systemd/system", "/usr/lib/systemd/system"]
 
     /// Reads the service `name`; nil if it has no unit file.
@@ -102,7 +102,7 @@ package struct UnitFile: Sendable, Equatable {
         }
     }
 
-    /// Whether an `EnvironmentFile` is missing that is not marked as optional with a dash.
+    /// Whether a required `EnvironmentFile` is missing. A leading dash marks a file as optional.
     func lacksEnvironmentFile(in files: FileSystem) -> Bool {
         settings["EnvironmentFile", default: []].contains {
             !$0.hasPrefix("-") && !files.exists($0)
@@ -122,7 +122,7 @@ package struct UnitFile: Sendable, Equatable {
         return max(delay ?? .zero, .seconds(1))
     }
 
-    /// The command line and its environment. Environment files are read now, at each start.
+    /// The command line and its environment. Environment files are reread at each start of the service.
     func command(in files: FileSystem) -> (arguments: [String], environment: Environment) {
         var environment: Environment = ["PATH": SimulatedMachine.defaultPath]
         for (name, value) in settings["Environment", default: []].flatMap(Self.words).flatMap(
@@ -146,7 +146,7 @@ package struct UnitFile: Sendable, Equatable {
         return (arguments, environment)
     }
 
-    /// A backslash at the end continues a line.
+    /// Splits `text` into lines, and joins a line that ends in a backslash with the next line.
     private static func joinedLines(_ text: String) -> [Substring] {
         var lines: [Substring] = []
         for line in TextFile.lines(text) {

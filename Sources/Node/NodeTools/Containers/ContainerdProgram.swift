@@ -4,7 +4,7 @@ import Machine
 package import Simulation
 import Userland
 
-/// `containerd`: the runtime answers its clients while this process runs. Containers outlive it.
+/// `containerd`: the runtime responds only while this process is running. Containers outlive the process.
 ///
 /// Differs: of `config.toml`, only `SystemdCgroup` and `disabled_plugins` act. containerd does not start if the file changes
 /// the CNI directories, the default runtime or the restrictions of containers. `containerd config default` prints only a few of the defaults.
@@ -78,8 +78,8 @@ struct ContainerdProgram: Applet {
         let isBare = HostKernel(call.files).isBare
         var settings = try Self.settings(in: call.files.text(Self.file) ?? "")
         let usesSystemd = settings.removeValue(forKey: "SystemdCgroup") == "true"
-        // Only a bare machine runs containerd 1.7. With containerd 2, the kubelet adopts the
-        // runtime's driver.
+        // `SystemdCgroup` matters only on a bare machine, which runs containerd 1.7. With containerd 2, the kubelet
+        // adopts the runtime's driver.
         if isBare { runtime.cgroupDriver = usesSystemd ? .systemd : .cgroupfs }
         let disabled = settings.removeValue(forKey: "disabled_plugins") ?? ""
         let usual = try Self.settings(in: Self.defaults)

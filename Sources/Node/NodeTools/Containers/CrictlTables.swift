@@ -129,7 +129,7 @@ struct CrictlTables {
         return "\(bytes / scale).\(bytes % scale * 10 / scale)\(unit)"
     }
 
-    /// Upstream: docker/go-units HumanDuration.
+    /// Formats the time since `instant`. Upstream: docker/go-units HumanDuration.
     private func ago(_ instant: SimulatedInstant) -> String {
         switch Int(instant.duration(to: now).inSeconds) {
         case ..<1: "Less than a second ago"

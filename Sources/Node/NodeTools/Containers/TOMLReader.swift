@@ -62,7 +62,7 @@ struct TOMLReader {
         }
     }
 
-    /// Reads a key such as `plugins."io.containerd.grpc.v1.cri".cni`, and `sign` after it.
+    /// Reads a key such as `plugins."io.containerd.grpc.v1.cri".cni`, and then the delimiter `sign`.
     private mutating func key(before sign: String) throws(ParseError) -> [String] {
         var parts: [String] = []
         repeat {
@@ -126,7 +126,7 @@ struct TOMLReader {
 
     private mutating func skipBlanks() { cursor.take { $0 == " " || $0 == "\t" } }
 
-    /// Reads comments, blanks and line ends.
+    /// Skips comments, blanks and line ends.
     private mutating func skipComments() {
         cursor.skipSpace()
         while cursor.take("#") {

@@ -3,7 +3,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// `conntrack -L`: lists each connection with its addresses in the original and the reply direction.
+/// `conntrack -L`: lists each connection with its addresses in both directions (original and reply).
 ///
 /// Differs: `conntrack` lists only translated connections, for two minutes from their start and
 /// without their TCP state.

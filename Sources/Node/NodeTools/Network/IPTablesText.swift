@@ -70,7 +70,7 @@ struct IPTablesText {
         }
     }
 
-    /// The target with its option, and what `-L` shows for that option.
+    /// Returns the target's name, its option, and that option as `iptables -L` shows it.
     private static func target(_ action: Rule.Action) -> (
         name: String, option: String, listed: String
     ) {
@@ -137,7 +137,7 @@ struct IPTablesText {
 
     private static func hex(_ bits: UInt32) -> String { "0x" + String(bits, radix: 16) }
 
-    /// Formats a probability with eleven digits, which show the kernel's rounding: 1/3 is 0.33333333349.
+    /// Formats a probability with eleven digits, enough to show the kernel's rounding: 1/3 is 0.33333333349.
     private static func probability(_ fraction: Int) -> String {
         let digits = Int((Double(fraction) / Double(1 << 31) * 1e11).rounded())
         return "\(digits / 100_000_000_000)." + padded(digits % 100_000_000_000, 11)

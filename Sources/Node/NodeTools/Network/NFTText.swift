@@ -49,7 +49,7 @@ struct NFTText {
             body: [type] + Self.comment(set.comment) + rows)
     }
 
-    /// nft sorts by the last part of a key first.
+    /// The sort key of an element. nft compares the last part of a key first.
     private static func order(_ key: String) -> [Int] {
         key.split(separator: " ").reversed().map {
             Int($0) ?? IPv4Address(String($0)).map { Int($0.bits) } ?? ($0 == "udp" ? 17 : 6)

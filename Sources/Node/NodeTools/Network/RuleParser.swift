@@ -4,7 +4,7 @@ import Userland
 
 /// Reads a rule from the options of `iptables`: `-d 10.96.0.7 -p tcp --dport 80 -j DROP`.
 enum RuleParser {
-    /// - Throws: For an option that is not supported, and for a target that `table` does not have.
+    /// - Throws: If an option is not supported, or if `table` does not have the target.
     static func rule(_ arguments: [String], in table: RuleTable) throws -> Rule {
         var words = arguments[...]
         var matches = [Rule.Match]()
@@ -77,7 +77,7 @@ enum RuleParser {
         return .jump(target)
     }
 
-    /// iptables prints source, destination and protocol first, in that order.
+    /// The sort key of a match. iptables prints the source, destination and protocol first, in that order.
     private static func rank(_ match: Rule.Match) -> Int {
         switch match {
         case .not(let inner): rank(inner)
@@ -90,7 +90,7 @@ enum RuleParser {
 }
 
 extension Endpoint {
-    /// Reads `10.96.0.1:443`.
+    /// Parses an address and a port, such as `10.96.0.1:443`.
     init?(_ text: String) {
         let parts = text.split(separator: ":")
         guard parts.count == 2, let address = IPv4Address(String(parts[0])),

@@ -101,7 +101,7 @@ struct SystemctlProgram: Applet {
     /// The services that support `reload`, each with the flags that make it only validate its configuration.
     private static let checks = ["haproxy": ["-c", "-q"]]
 
-    /// Restarts the service if its configuration is valid, and else leaves it running.
+    /// Restarts the service if its configuration is valid. Otherwise the service keeps running.
     ///
     /// Differs: `systemctl reload` restarts the service or is refused; a real reload keeps the open connections.
     private func reload(_ name: String, _ service: ServiceManager.Service, _ call: Call)

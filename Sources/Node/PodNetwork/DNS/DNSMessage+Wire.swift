@@ -1,6 +1,6 @@
 /// Why bytes could not be parsed as a DNS message.
 package enum DNSFormatError: Error, Hashable, Sendable {
-    /// The message is shorter than its header or a length field says.
+    /// The message is too short for its header, or shorter than a length field specifies.
     case truncated
     /// A name is too long, or its compression pointers form a loop.
     case badName

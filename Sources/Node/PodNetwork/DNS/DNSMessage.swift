@@ -6,7 +6,7 @@
 package struct DNSMessage: Hashable, Sendable {
     package var id: UInt16
     package var isResponse = false
-    /// 0 for a standard query.
+    /// The kind of query; 0 is a standard query.
     package var opcode: UInt8 = 0
     package var isAuthoritative = false
     package var isTruncated = false
@@ -22,7 +22,7 @@ package struct DNSMessage: Hashable, Sendable {
 
     /// The result code of a response. Unknown codes are preserved.
     package struct ResponseCode: Hashable, Sendable {
-        /// 0 to 15.
+        /// The code, from 0 to 15.
         package var number: UInt8
         package init(number: UInt8) { self.number = number & 15 }
 
@@ -34,7 +34,7 @@ package struct DNSMessage: Hashable, Sendable {
         package static let refused = ResponseCode(number: 5)
     }
 
-    /// A message for TCP: prefixed with its length in two bytes. Source: RFC 1035 §4.2.2.
+    /// Frames a message for TCP by prefixing its length as two bytes. Source: RFC 1035 §4.2.2.
     package static func framed(_ message: [UInt8]) -> [UInt8] {
         [UInt8(message.count >> 8 & 255), UInt8(message.count & 255)] + message
     }
@@ -48,7 +48,7 @@ package struct DNSMessage: Hashable, Sendable {
         return Array(bytes[2..<(2 + length)])
     }
 
-    /// A response to this message that has no records yet.
+    /// Creates a response to this message, without any records.
     package func reply(_ code: ResponseCode = .noError) -> DNSMessage {
         var reply = DNSMessage(id: id)
         reply.isResponse = true
@@ -65,7 +65,7 @@ package struct DNSMessage: Hashable, Sendable {
 package struct DNSQuestion: Hashable, Sendable {
     package var name: DNSName
     package var type: DNSType
-    /// 1 for the Internet.
+    /// The record class; 1 is the Internet class.
     package var recordClass: UInt16 = 1
 
     package init(_ name: DNSName, _ type: DNSType) {
@@ -89,11 +89,11 @@ package struct DNSType: Hashable, Sendable {
     package static let any = DNSType(number: 255)
 }
 
-/// One record.
+/// One DNS resource record.
 package struct DNSRecord: Hashable, Sendable {
     package var name: DNSName
     package var recordClass: UInt16 = 1
-    /// Unit: seconds.
+    /// The time to live in seconds.
     package var timeToLive: UInt32
     package var data: Data
 
@@ -131,7 +131,7 @@ package struct StartOfAuthority: Hashable, Sendable {
     package var server: DNSName
     package var mailbox: DNSName
     package var serial: UInt32
-    /// Unit: seconds, also for the next three fields.
+    /// This field and the next three are in seconds.
     package var refresh: UInt32
     package var retry: UInt32
     package var expire: UInt32
@@ -151,7 +151,7 @@ package struct StartOfAuthority: Hashable, Sendable {
     }
 }
 
-/// A domain name: labels without the dots, the most specific first; compared ignoring case.
+/// A domain name, stored as a list of labels with the most specific label first. Comparisons ignore case.
 package struct DNSName: Hashable, Sendable, CustomStringConvertible {
     package let labels: [String]
 
@@ -167,7 +167,7 @@ package struct DNSName: Hashable, Sendable, CustomStringConvertible {
     /// The name in lower case.
     package var lowercased: DNSName { DNSName(labels: labels.map { $0.lowercased() }) }
 
-    /// The labels before `zone`, if this name is in that zone. Both must be in lower case.
+    /// The labels before `zone`; nil if this name is not in `zone`. Both names must be in lower case.
     package func labels(below zone: DNSName) -> [String]? {
         guard labels.count >= zone.labels.count,
             Array(labels.suffix(zone.labels.count)) == zone.labels

@@ -2,10 +2,10 @@ import Encoding
 import Simulation
 
 extension Connection {
-    /// Runs `body`, in which a server answers `request`, and attributes the work to the sender. For
-    /// a typed command, the request is an effect of the command. For a `Routine`, the work belongs
-    /// to the pass, and an answer that is not `isRepeatable` counts as a change. For a lab's state
-    /// check, the work and any forwarded requests belong to that check.
+    /// Runs `body`, in which a server answers `request`, and attributes the work to the sender. If a typed command sent
+    /// the request, the work is an effect of that command. If a `Routine` sent it, the work belongs to the current
+    /// pass, and an answer without `isRepeatable` is treated as a change. If a lab's state check sent it, the work and
+    /// any forwarded requests belong to the check.
     package func answer<Answer>(
         _ request: HTTPRequest, status: (Answer) -> Int, isRepeatable: (Answer) -> Bool,
         _ body: () async -> Answer

@@ -3,12 +3,12 @@ package import Simulation
 
 /// HTTP/1.1 on a byte stream: reading and writing messages (RFC 9112).
 ///
-/// Bodies by `Content-Length`, by chunks, or up to the end of the connection. One `HTTP1.Reader`
-/// stays with its connection, because it may have read into the next message.
+/// A body is delimited by `Content-Length`, by chunks, or by the end of the connection. Use a single `HTTP1.Reader` for
+/// each connection, because the reader may have buffered part of the next message.
 package enum HTTP1 {
-    /// Unit: bytes; the maximum size of the start line and the headers.
+    /// The maximum size of the start line and the headers, in bytes.
     static let headLimit = 65_536
-    /// Unit: bytes; the maximum size of a request's body.
+    /// The maximum size of a request's body, in bytes.
     package static let bodyLimit = 16 << 20
 
     /// Reads messages from a connection.
@@ -102,7 +102,7 @@ package enum HTTP1 {
         return request
     }
 
-    /// Writes a whole response; `Content-Length` is added where it belongs.
+    /// Writes a whole response. Adds `Content-Length` if the header is missing and the status allows a body.
     package static func writeResponse(
         _ response: HTTPResponse, to sink: any ByteSink, isHead: Bool = false
     ) async throws(WriteError) {
@@ -115,7 +115,7 @@ package enum HTTP1 {
         try await sink.write(isHead || !hasBody ? head : head + response.body)
     }
 
-    /// Writes the head of a response whose body follows in chunks, as a watch's does.
+    /// Writes the head of a response whose body follows in chunks, such as the response to a watch.
     package static func beginChunked(
         _ response: HTTPResponse, to sink: any ByteSink
     ) async throws(WriteError) {

@@ -1,7 +1,7 @@
 package import Encoding
 import Simulation
 
-/// A request of HTTP/1.1.
+/// An HTTP/1.1 request.
 package struct HTTPRequest: Sendable {
     package var method: String
     /// Path and query as sent: `/api/v1/pods?limit=5`.
@@ -31,15 +31,15 @@ package struct HTTPRequest: Sendable {
     }
 }
 
-/// The head of a response, or a whole one with its body.
+/// An HTTP response: either only the head, or the head and the body.
 package struct HTTPResponse: Sendable {
     package var status: Int
     package var reason: String
     package var version: String
     package var headers: HTTPHeaders
     package var body: [UInt8]
-    /// Whether the server would give the same request the same status until the cluster changes. Only then may a
-    /// `Routine` that has sent the request be skipped. A server that counts the request calls `Pass.onSkip`.
+    /// Whether the response's status stays the same as long as the cluster is unchanged. If not, the `Routine` that
+    /// sent the request must not be skipped. A server that counts requests calls `Pass.onSkip`.
     package var isRepeatable = false
 
     package init(
@@ -53,14 +53,14 @@ package struct HTTPResponse: Sendable {
         self.version = version
     }
 
-    /// The same response with `isRepeatable` set.
+    /// A copy of the response with `isRepeatable` set.
     package var repeatable: HTTPResponse {
         var response = self
         response.isRepeatable = true
         return response
     }
 
-    /// The answer of a health endpoint: 200 or 503, after which the connection is closed. It is `repeatable`.
+    /// Creates a health endpoint's response: 200 or 503. The response is `repeatable` and closes the connection.
     package static func health(isHealthy: Bool, _ body: String) -> HTTPResponse {
         let headers = HTTPHeaders([
             ("Content-Type", "text/plain; charset=utf-8"),
@@ -112,7 +112,7 @@ package enum HTTPError: Error, Hashable, Sendable {
     /// The peer closed the connection in the middle of a message, or before responding.
     case closed(beforeFirstByte: Bool)
     case malformed(String)
-    /// A head beyond 64 KiB, or a body beyond the limit.
+    /// The head exceeds 64 KiB, or the body exceeds its limit.
     case tooLarge
     case cancelled
 }

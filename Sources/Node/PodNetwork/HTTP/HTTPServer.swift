@@ -11,7 +11,7 @@ package struct HTTPServer: Sendable {
     private let tls: TLSServerOptions?
     private let handler: Handler
 
-    /// With `tls` each connection begins with a handshake.
+    /// If `tls` is set, each connection begins with a TLS handshake.
     package init(
         _ simulation: Simulation, tls: TLSServerOptions? = nil, _ handler: @escaping Handler
     ) {
@@ -20,7 +20,7 @@ package struct HTTPServer: Sendable {
         self.handler = handler
     }
 
-    /// Serves until the calling task is cancelled or the listener closed.
+    /// Serves until the calling task is cancelled or the listener is closed.
     package func serve(_ listener: Listener) async {
         await withDiscardingTaskGroup { group in
             while let connection = try? await listener.accept() {

@@ -25,7 +25,7 @@ package final class PacketRules: Sendable {
     private struct State {
         var tables = RuleSet()
         var pending: (@Sendable (inout RuleSet) -> Void)?
-        /// The only destination ports that kube-proxy's rules act on; nil for any.
+        /// The destination ports that kube-proxy's rules act on; nil if the rules can act on any port.
         var ports: Set<Int>? = []
         var hasOtherRules = false
         var virtualServices: [VirtualService] = []
@@ -45,12 +45,12 @@ package final class PacketRules: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// `Routine` passes use a separate stream, so that skipping one does not change other clients' draws.
+    /// `Routine` passes use a separate random stream, so that skipping a pass does not affect other clients.
     var random: RandomStream {
         simulation.random(Routine.pass == nil ? "packet rules" : "packet rules for passes")
     }
 
-    /// The rules that carry the host's traffic.
+    /// The rule tables that apply to the host's traffic.
     package var tables: RuleSet {
         get {
             if let rewrite = state.value.pending.take() { rewrite(&state.value.tables) }
@@ -64,7 +64,7 @@ package final class PacketRules: Sendable {
         }
     }
 
-    /// Replaces kube-proxy's rules by `rewrite`; they act only on the destination `ports`, if given.
+    /// Calls `rewrite` to replace kube-proxy's rules. If `ports` is set, the rules act only on those destination ports.
     package func sync(ports: Set<Int>?, _ rewrite: @escaping @Sendable (inout RuleSet) -> Void) {
         state.value.pending = rewrite
         state.value.ports = ports
@@ -76,7 +76,7 @@ package final class PacketRules: Sendable {
         _modify { yield &state.value.virtualServices }
     }
 
-    /// Returns the ingress and egress rules of the local pod with this address; nil if it is unrestricted.
+    /// Returns the ingress and egress rules of the local pod with this address; nil if the pod is unrestricted.
     package var policy: @Sendable (IPv4Address) -> PodPolicy? {
         get { state.value.policy }
         set {
@@ -86,7 +86,7 @@ package final class PacketRules: Sendable {
         }
     }
 
-    /// The running agents that keep `policy` current.
+    /// The running agents that keep `policy` up to date.
     package var policyAgents: Set<ObjectIdentifier> {
         get { state.value.policyAgents }
         set { state.value.policyAgents = newValue }
@@ -103,7 +103,7 @@ package final class PacketRules: Sendable {
     /// Forgets everything, as a reboot does.
     func reset() { state.value = State() }
 
-    /// False if no rule can act on a packet to `port`.
+    /// Whether any rule could act on a packet to `port`.
     func inspects(_ port: Int) -> Bool {
         state.value.hasOtherRules || state.value.ports?.contains(port) ?? true
     }

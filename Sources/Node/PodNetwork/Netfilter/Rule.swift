@@ -1,11 +1,11 @@
 package import Encoding
 
-/// A packet of a connection. Later packets are translated as the first one was.
+/// A packet of a connection. Later packets get the same translation as the connection's first packet.
 package struct Packet: Hashable, Sendable {
     package var source: Endpoint
     package var destination: Endpoint
     package let transport: PacketRules.Transport
-    /// A mark that rules set for later rules on the same host.
+    /// A mark that one rule can set and later rules on the same host can match.
     var mark: UInt32 = 0
 }
 
@@ -16,7 +16,7 @@ package struct Rule: Hashable, Sendable {
     package var matches: [Match]
     package var action: Action
 
-    /// The matches are tried, and printed, in their order.
+    /// The matches are evaluated and printed in the given order.
     package init(_ matches: [Match] = [], _ action: Action) {
         self.matches = matches
         self.action = action
@@ -28,17 +28,17 @@ package struct Rule: Hashable, Sendable {
         case source(IPv4Block)
         case destination(IPv4Block)
         case transport(PacketRules.Transport)
-        /// The destination port; nil for any.
+        /// Matches the destination port; nil matches any port.
         case port(PacketRules.Transport, Int?)
         case localSource
         case localDestination
         /// Matches at random, with the probability `fraction` / 2^31.
         case random(fraction: Int)
         case mark(UInt32)
-        /// Conntrack states, such as `NEW` for the first packet, and `ESTABLISHED` for later ones and replies.
+        /// Matches conntrack states, such as `NEW` (the first packet) and `ESTABLISHED` (later packets and replies).
         case state([String])
         case member(Key, set: String)
-        /// The source was added to `list` within the last `seconds`.
+        /// Matches if the source was added to `list` within the last `seconds`.
         case recent(list: String, seconds: Int)
         /// Always matches, and adds the source to `list`.
         case remember(list: String)
@@ -47,7 +47,7 @@ package struct Rule: Hashable, Sendable {
         /// Always matches; names an nfacct counter.
         case accounting(String)
 
-        /// Matches one packet in `count`.
+        /// Matches one out of every `count` packets, at random.
         package static func one(in count: Int) -> Match {
             .random(fraction: Int((Double(1 << 31) / Double(count)).rounded()))
         }
@@ -60,7 +60,7 @@ package struct Rule: Hashable, Sendable {
         /// Like `jump`, but does not return to the calling chain.
         case goto(String)
         case gotoRandom([String])
-        /// Takes the action that `map` has for the packet, if any.
+        /// Looks up the packet in `map`, and takes the action that is found, if any.
         case lookUp(Key, map: String)
         case setMark(UInt32)
         case toggleMark(UInt32)
@@ -72,7 +72,7 @@ package struct Rule: Hashable, Sendable {
         case masquerade(randomPort: Bool)
     }
 
-    /// The parts of a packet's destination by which a set or a map is searched.
+    /// The parts of a packet's destination that form the lookup key of a set or a map.
     package enum Key: Hashable, Sendable {
         case address, port, addressAndPort
 

@@ -8,7 +8,7 @@ package enum Hook: String, Sendable, CaseIterable {
     case prerouting, input, forward, output, postrouting
 }
 
-/// A table of the packet filter: named chains of rules, and the sets that they search.
+/// A table of the packet filter: named chains of rules, and the sets that the rules search.
 package struct RuleTable: Sendable {
     /// A list of rules. The kernel starts at base chains; others are reached by jumps.
     package struct Chain: Sendable {
@@ -20,9 +20,9 @@ package struct RuleTable: Sendable {
     package struct Base: Sendable {
         package let chain: String
         package let hook: Hook
-        /// Lower numbers run first: -100 for DNAT, 0 for filters, 100 for masquerading.
+        /// The chain's priority; lower numbers run first. DNAT uses -100, filters use 0, and masquerading uses 100.
         package let priority: Int
-        /// The chain's policy: whether to drop a packet for which no rule has a verdict.
+        /// The chain's policy: whether a packet is dropped if no rule gives a verdict.
         package var dropsByDefault = false
     }
 
@@ -100,7 +100,7 @@ package struct RuleTable: Sendable {
 
 /// All tables of a host.
 package struct RuleSet: Sendable {
-    /// The tables of iptables, with its built-in chains.
+    /// The iptables tables, with their built-in chains.
     package var nat = RuleTable()
     package var filter = RuleTable()
     /// The tables that were made with nftables, by name.

@@ -10,14 +10,14 @@ struct RuleWalk {
     private let rules: PacketRules
     /// The host's rule tables; nil if no rule can act on the packet.
     private let tables: RuleSet?
-    /// Whether the packet belongs to an open connection, and is not its first one.
+    /// Whether the packet belongs to an established connection; false for the first packet of a new connection.
     private let isEstablished: Bool
     /// The address that masquerading gives to the packet.
     private var outgoing = IPv4Address.any
-    /// The remaining jumps. If chains form a loop, this reaches 0 and the packet is dropped.
+    /// The number of jumps left. If chains form a loop, the number reaches 0 and the packet is dropped.
     private var jumpsLeft = Defaults.jumpsMax
 
-    /// The chain whose rule or policy gave the last verdict on the packet; nil for IPVS.
+    /// The chain that gave the last verdict on the packet, through a rule or through its policy; nil for IPVS.
     private(set) var decidingChain: String?
     /// The chain whose rule has replaced the destination.
     private(set) var rewritingChain: String?
@@ -46,7 +46,7 @@ struct RuleWalk {
         }
     }
 
-    /// Lets IPVS choose a real server, if the packet is for one of its services.
+    /// Lets IPVS choose a real server, if the packet is for one of the virtual services.
     mutating func balance() throws(SocketError) {
         guard
             let index = rules.virtualServices.firstIndex(where: {
@@ -85,7 +85,7 @@ struct RuleWalk {
             return transport == packet.transport && (port == nil || port == packet.destination.port)
         case .localSource: return host.owns(packet.source.address)
         case .localDestination: return host.owns(packet.destination.address)
-        // TCP retransmits, so a random rule stops an open connection only if it matches every packet.
+        // TCP retransmits, so a random rule stops an open connection only if the rule matches every packet.
         case .random(let fraction) where isEstablished: return fraction >= 1 << 31
         case .random(let fraction): return rules.random.int(in: 0..<1 << 31) < fraction
         case .mark(let bits): return packet.mark & bits == bits

@@ -8,7 +8,7 @@ package struct VirtualService: Sendable {
     package let frontend: Endpoint
     package let transport: PacketRules.Transport
     package var servers: [Endpoint] = []
-    /// A client keeps its server until it has been silent for this long. Unit: seconds.
+    /// How many seconds an idle client stays assigned to its server.
     package var persistence: Int?
     /// How many connections each server has been given.
     package private(set) var connections: [Endpoint: Int] = [:]
@@ -21,7 +21,7 @@ package struct VirtualService: Sendable {
         self.transport = transport
     }
 
-    /// The server for a new connection of `client`; nil if there are no servers.
+    /// The server for a new connection from `client`; nil if there are no servers.
     package mutating func choose(for client: IPv4Address, at now: SimulatedInstant) -> Endpoint? {
         guard !servers.isEmpty else { return nil }
         let server: Endpoint

@@ -1,7 +1,7 @@
 import Encoding
 import PodNetwork
 
-/// The rules of mode iptables: a chain for each Service port and one for each of its endpoints.
+/// The rules of the iptables mode: a chain for each Service port and one for each of its endpoints.
 ///
 /// ```
 ///   KUBE-SERVICES ── cluster IP ──────────────▶ KUBE-SVC-… ──1/3──▶ KUBE-SEP-… DNAT
@@ -94,8 +94,8 @@ struct IPTablesRules {
         if port.usesLocalEndpoints { nat[chain].append(Rule([], .jump(port.chain("SVL")))) }
     }
 
-    /// Translates only packets from the source ranges. Any other packet keeps the load balancer's address, and
-    /// the filter drops it.
+    /// Translates only packets from the allowed source ranges. Other packets keep the load balancer's address as their
+    /// destination, so the `filter` table drops them.
     private static func writeFirewall(_ port: ProxiedPort, _ tables: inout RuleSet) {
         let chain = port.chain("FW")
         tables.nat[chain] = port.sourceRanges.map {
@@ -107,7 +107,7 @@ struct IPTablesRules {
         }
     }
 
-    /// Of n endpoints the first gets 1/n of the connections, the second 1/(n-1) of the rest, and so on.
+    /// Balances traffic over n endpoints: the first gets 1/n of the connections, the second 1/(n-1) of the rest, etc.
     private static func balance(
         _ endpoints: [Endpoint], in chain: String, _ port: ProxiedPort, _ nat: inout RuleTable
     ) {
@@ -124,8 +124,8 @@ struct IPTablesRules {
             let left = endpoints.count - index
             choices.append(Rule(left > 1 ? [comment, .one(in: left)] : [comment], .jump(own)))
             nat[own] = [
-                // Masquerade traffic from a pod to itself through its Service, so that the source
-                // address differs.
+                // Masquerade traffic that a pod sends to itself through its Service, so that the source address differs
+                // from the destination.
                 Rule([.source(endpoint.address.block), .comment(port.name)], markForMasquerade),
                 Rule(translation + [.port(port.transport, nil)], .dnat(endpoint)),
             ]
@@ -133,8 +133,8 @@ struct IPTablesRules {
         nat[chain] += choices
     }
 
-    /// Adds rules that reject a connection if the Service has no endpoints, or drop it if the
-    /// Service needs a local endpoint and has none.
+    /// Adds rules for a Service that lacks endpoints. If it has no endpoints at all, connections are rejected. If it
+    /// needs a local endpoint and has none, connections are dropped.
     private static func writeRefusals(_ port: ProxiedPort, _ filter: inout RuleTable) {
         if let number = port.healthCheckNodePort {
             filter["KUBE-NODEPORTS"].append(
@@ -161,7 +161,7 @@ struct IPTablesRules {
 
     // MARK: - The same on every node
 
-    /// Writes the jumps from the built-in chains, and the masquerade rules. The ipvs mode also uses them.
+    /// Writes the masquerade rules and the jumps from the built-in chains. The ipvs mode also uses these rules.
     static func writeNATFrame(_ nat: inout RuleTable) {
         for chain in ["KUBE-SERVICES", "KUBE-PROXY-CANARY"] { nat.add(chain) }
         for chain in ["PREROUTING", "OUTPUT"] {

@@ -1,7 +1,7 @@
 import Encoding
 import PodNetwork
 
-/// Mode ipvs: the node owns every Service address, and the kernel picks endpoints round-robin.
+/// The ipvs mode: the node owns every Service address, and the kernel picks endpoints round-robin.
 ///
 /// Masquerading uses a fixed number of iptables rules, which look up addresses in IP sets.
 ///
@@ -36,7 +36,7 @@ struct IPVSRules: Sendable {
         host.setAddresses(Set(addresses).sorted(), of: Self.device)
     }
 
-    /// Drops packets to a load balancer's address that come from none of its source ranges.
+    /// Adds rules that drop packets to a load balancer's address unless they come from an allowed source range.
     func writeFirewall(to filter: inout RuleTable) {
         let chain = "KUBE-SOURCE-RANGES-FIREWALL"
         for port in ports {

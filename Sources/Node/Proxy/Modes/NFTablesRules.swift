@@ -1,7 +1,7 @@
 import Encoding
 import PodNetwork
 
-/// The table of mode nftables. One lookup in a map finds a Service, however many there are.
+/// The table of the nftables mode. A single map lookup finds a Service, regardless of the number of Services.
 ///
 /// Upstream: kubernetes pkg/proxy/nftables/proxier.go syncProxyRules.
 struct NFTablesRules {
@@ -63,7 +63,7 @@ struct NFTablesRules {
         }
     }
 
-    /// Drops packets to the load balancer's addresses that come from none of the source ranges.
+    /// Adds rules that drop packets to the load balancer's addresses unless they come from an allowed source range.
     private mutating func addFirewall(_ port: ProxiedPort) {
         let chain = port.nftName("firewall")
         table[chain] = [Rule(port.sourceRanges.map { .not(.source($0)) }, .drop)]

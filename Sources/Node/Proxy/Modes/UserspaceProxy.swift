@@ -2,7 +2,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// Mode userspace, which 1.26 removed: kube-proxy accepts each connection and opens a second one.
+/// The userspace mode, removed in Kubernetes 1.26: kube-proxy accepts each connection and opens a second one.
 ///
 /// ```
 ///   client ──(REDIRECT)──▶ a port of kube-proxy ──(round robin)──▶ pod
@@ -28,7 +28,7 @@ final class UserspaceProxy: Sendable {
         portals = Confined(simulation, [:])
     }
 
-    /// Opens a local port for each of `ports` and closes all others; returns their numbers.
+    /// Opens a local port for each of `ports`, and closes all other ports. Returns the numbers of the open ports.
     @discardableResult
     func serve(_ ports: [ProxiedPort]) -> [(port: ProxiedPort, local: Int)] {
         for name in Set(portals.value.keys).subtracting(ports.map(\.portalName)).sorted() {
@@ -97,7 +97,7 @@ final class UserspaceProxy: Sendable {
         portals.value[name]?.balancer.choose(for: client.address, at: simulation.now)
     }
 
-    /// Unlike rules in the kernel, the proxy can try the next endpoint if one does not accept.
+    /// Relays a connection. Unlike kernel rules, the proxy tries the next endpoint if a connection attempt fails.
     private func relay(_ client: Connection, _ name: String) async {
         defer { client.close() }
         for _ in 0..<Defaults.userspaceAttempts {

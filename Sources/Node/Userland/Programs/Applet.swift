@@ -5,13 +5,13 @@ package import Simulation
 
 /// A BusyBox-style program, with shared handling of usage texts and errors.
 ///
-/// `main` may throw: a broken pipe ends it as SIGPIPE would, a cancelled task ends it silently,
-/// and an `AppletFailure` is shown with the program's name in front.
+/// `main` may throw: a broken pipe ends the program as SIGPIPE would, a cancelled task ends the program silently, and
+/// an `AppletFailure` is shown with the program's name in front.
 package protocol Applet: Program {
     /// The synopsis of the arguments, which the program's help shows.
     static var usage: String { get }
 
-    /// The synopsis of this instance, for a type that implements several programs.
+    /// The synopsis for this instance. If one type implements several programs, each has its own synopsis.
     var help: String { get }
 
     /// Runs the program and returns its exit code.
@@ -29,7 +29,7 @@ extension Applet {
             return code
         } catch let failure as AppletFailure {
             try? await call.flush()
-            // The error text comes from the machine, so it does not count as typed by the learner.
+            // The error text comes from the machine, so do not treat it as text that the learner typed.
             TypedWork.current?.learn(from: .world)
             guard let (text, status) = call.text(for: failure, usage: help) else {
                 try? await process.output.write("Usage: \(call.name) \(help)\n")
@@ -59,7 +59,7 @@ package struct AppletFailure: Error {
     var status: Int32
     /// Whether the usage text is printed after the message.
     var showsUsage: Bool
-    /// The option that caused the error: it is not in the program's table, or has no value.
+    /// The offending option, which either is not in the program's table or lacks its value.
     var option: (word: String, lacksValue: Bool)?
     var isRefusal = false
 
@@ -69,7 +69,7 @@ package struct AppletFailure: Error {
         self.showsUsage = showsUsage
     }
 
-    /// The error for a feature that only the real program has. The usage text follows it.
+    /// The error for a feature that only the real program has. The usage text is printed after the message.
     package static func unsupported(_ what: String) -> AppletFailure {
         var failure = AppletFailure(
             "\(what) is not supported by Kubarium", status: 2, showsUsage: true)
@@ -77,7 +77,7 @@ package struct AppletFailure: Error {
         return failure
     }
 
-    /// The error for input beyond Kubarium's own memory limit. Unit: of `limit`: bytes.
+    /// The error for input that exceeds Kubarium's own memory limit. `limit` is in bytes.
     package static func outOfMemory(limit: Int? = nil, status: Int32 = 1) -> AppletFailure {
         let megabytes = (limit ?? ShellLimits.inputBytes) >> 20
         return AppletFailure(
@@ -156,7 +156,7 @@ package final class Call: Sendable {
         return 0
     }
 
-    /// The text of a file in any encoding that editors save; `-` is standard input.
+    /// Reads a text file in any encoding that editors commonly use. `-` means standard input.
     package func text(of path: String) async throws -> String {
         Manifest.text(of: try await content(path))
     }
@@ -205,7 +205,7 @@ package final class Call: Sendable {
         }
     }
 
-    /// Each GNU program's message for a file that it cannot open. Others print only the name.
+    /// How GNU programs report a file that they cannot open. Unlisted programs print only the file name.
     private static let gnuOpenErrors = [
         "head": "cannot open 'FILE' for reading", "tail": "cannot open 'FILE' for reading",
         "split": "cannot open 'FILE' for reading",

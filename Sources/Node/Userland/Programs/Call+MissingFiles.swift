@@ -12,7 +12,7 @@ extension Call {
         if isBelow("/proc") || isBelow("/sys") {
             return simulation.gaps.note(.standIn("the kernel's files, which lack \(place)"))
         }
-        // The real image would have no files in a volume or in /tmp either.
+        // Ignore paths in a volume or in /tmp, because the real image has no files there either.
         guard !isBelow("/tmp"), !files.mounts.contains(where: { isBelow($0.path) }),
             let image = TypedWork.apart({ files.text(Self.standInMark) })
         else { return }

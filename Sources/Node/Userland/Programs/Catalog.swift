@@ -41,7 +41,7 @@ extension StandardPrograms {
             ("httpd", FileServerProgram()),
         ] + NetworkPrograms.all
 
-    /// The programs that hosts have in addition to BusyBox, and that containers can install.
+    /// The programs that hosts have in addition to BusyBox. Containers can install these programs.
     static let tools: [(String, any Program)] =
         [
             ("tree", TreeProgram()), ("git", GitProgram()), ("column", LayoutPrograms.column),

@@ -1,8 +1,8 @@
 import Machine
 import Simulation
 
-/// Endless streams, which courses use to generate load. If the data has no effect, the program only
-/// counts as busy and computes nothing: it *spins* (`Work`).
+/// Endless streams, which courses use to generate load. If the data has no effect, the program only appears busy and
+/// computes nothing: it *spins* (`Work`).
 ///
 /// ```
 /// yes > /dev/null                  the writer spins

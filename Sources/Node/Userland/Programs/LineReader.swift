@@ -4,7 +4,7 @@ package import Simulation
 package struct LineReader {
     private let source: any ByteSource
     private let end: UInt8
-    /// Unit: bytes per read. With 1, the reader consumes nothing after the end of a line.
+    /// The number of bytes per read. With 1, the reader consumes nothing after the end of a line.
     private let chunk: Int
     private var buffer: [UInt8] = []
     private var position = 0

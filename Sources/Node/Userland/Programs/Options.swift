@@ -2,10 +2,10 @@ import Simulation
 
 /// The options of a command line, parsed like getopt_long(3) against the program's table.
 ///
-/// A table lists the supported options, as in `"n,lines= q,quiet,silent color=?"`: the names of one
-/// option are joined by commas; `=` says that it takes a value, `=?` that a value may be attached.
-/// An option that is not in the table is never ignored: `Call.text(for:)` refuses it by name, or
-/// reports it as unknown if the real program does not know it either.
+/// A table lists the supported options, as in `"n,lines= q,quiet,silent color=?"`: the names of one option are joined
+/// by commas; `=` means that the option requires a value, and `=?` means that a value may be attached. An option that
+/// is not in the table is never ignored: `Call.text(for:)` refuses it by name, or reports it as unknown if the real
+/// program does not know it either.
 package struct Options {
     private struct Entry {
         enum Value { case none, required, optional }
@@ -19,7 +19,7 @@ package struct Options {
     private let entries: [Entry]
     /// The options in command-line order, each stored under its first name in the table.
     private(set) var given: [(name: String, value: String)] = []
-    /// The options of the real BusyBox program; others are refused. Nil for GNU programs.
+    /// The options that the real BusyBox program has; any other option is refused. Nil for GNU programs.
     private var real: RealOptions?
     private var allowsAbbreviations = false
 
@@ -31,7 +31,7 @@ package struct Options {
         try read(Array(words)[...], stopsAtOperand, digits: nil)
     }
 
-    /// Parses the options of a GNU or BusyBox program. `digits` names the option that a number such as `-5` sets.
+    /// Parses the options of a GNU or BusyBox program. An argument such as `-5` sets the option named by `digits`.
     init(_ call: Call, _ table: String, stopsAtOperand: Bool = false, digits: String? = nil)
         throws(AppletFailure)
     {
@@ -41,7 +41,7 @@ package struct Options {
         try read(call.arguments[...], stopsAtOperand, digits: digits)
     }
 
-    /// A table in the notation of getopt(3), where `:` follows a letter that takes a value.
+    /// Parses options with a getopt(3) table, in which `:` follows each letter that takes a value.
     package init(
         _ words: [String], _ letters: String, long: [String: Character] = [:],
         stopsAtOperand: Bool = false
@@ -154,7 +154,7 @@ package struct Options {
         return given.filter { $0.name == name }.map(\.value)
     }
 
-    /// Which of these options came last.
+    /// The option in `names` that appears last on the command line.
     package func last(of names: String...) -> String? {
         given.reversed().lazy.compactMap { option in names.first { canonical($0) == option.name } }
             .first
@@ -184,7 +184,7 @@ package struct Options {
 
     /// The operand at `index`.
     ///
-    /// - Throws: If the operand is missing. The message calls it `name`.
+    /// - Throws: If the operand is missing. The error message refers to the operand as `name`.
     package func operand(_ index: Int, _ name: String) throws(AppletFailure) -> String {
         guard index < operands.count else {
             throw AppletFailure("\(name) is missing", showsUsage: true)

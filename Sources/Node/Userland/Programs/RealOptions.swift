@@ -23,7 +23,7 @@ struct RealOptions: Sendable {
         }
     }
 
-    /// Whether the program has `option`, which includes its dashes. A long one may be abbreviated.
+    /// Whether the program has `option`, which includes the dashes. A long option may be abbreviated.
     func has(_ option: String) -> Bool {
         option.hasPrefix("--")
             ? names.contains { $0.hasPrefix(option.dropFirst(2)) }

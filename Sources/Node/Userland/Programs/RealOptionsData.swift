@@ -1,5 +1,5 @@
-// Written by `make compare WITH=tools`. Each line has a program, its exit code for a wrong option,
-// its letters and its long names.
+// Written by `make compare WITH=tools`. Each line lists a program, its exit code for an invalid option, its short
+// options and its long options.
 enum RealOptionsData {
     static let hosts = """
         awk 1 -CDEFILMNOPSVbcdefghilnoprstv assign bignum characters-as-bytes copyright debug dump-variables exec field-separator file gen-pot help include lint lint-old load no-optimize non-decimal-data optimize posix pretty-print profile re-interval sandbox source trace traditional use-lc-numeric version

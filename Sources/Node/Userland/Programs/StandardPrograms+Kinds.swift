@@ -2,7 +2,7 @@ import Machine
 import Simulation
 
 extension StandardPrograms {
-    /// Declares each program's `ProgramKind`. The default is `.acts`: it may read and change anything.
+    /// Declares each program's `ProgramKind`. The default is `.acts`, for a program that may read and change anything.
     static func declareKinds(in catalog: inout ProgramCatalog) {
         catalog.declare(.text, text.map(\.0))
         catalog.declare(

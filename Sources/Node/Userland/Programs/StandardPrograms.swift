@@ -1,7 +1,7 @@
 package import Machine
 import Simulation
 
-/// All programs that images and hosts can name.
+/// All built-in programs that images and hosts can refer to by name.
 package enum StandardPrograms {
     /// The programs by name: what `#!program NAME` finds.
     package static var catalog: ProgramCatalog {

@@ -1,4 +1,4 @@
-/// Evaluates `$((...))`: C's integer expressions in 64 bits, wrapping around.
+/// Evaluates `$((...))`: C-style expressions on 64-bit integers, which wrap on overflow.
 struct Arithmetic {
     /// Why an expression has no value.
     enum Failure: Error, Sendable {
@@ -11,7 +11,7 @@ struct Arithmetic {
     private let bytes: [UInt8]
     private var position = 0
     private var depth: Int
-    /// False in an operand that `&&`, `||` or `?:` skips: it is parsed, but has no effect.
+    /// False while parsing an operand that `&&`, `||` or `?:` skips. Such an operand has no effect.
     private var isLive = true
     private var variables: [String: String]
     /// The assignments that the expression has made, in order.
@@ -27,7 +27,7 @@ struct Arithmetic {
         variables = [:]
     }
 
-    /// The value of the whole text; an empty one is 0.
+    /// Evaluates the whole text. An empty text has the value 0.
     mutating func evaluate() throws(Failure) -> Int {
         skipSpace()
         if position == bytes.count { return 0 }

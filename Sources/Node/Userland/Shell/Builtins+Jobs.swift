@@ -64,7 +64,7 @@ extension Builtins {
 
     private static let wait: Builtin = { shell, arguments, io in
         let options = try options(arguments, "n", missing: "fp")
-        // A subshell can list the jobs of its shell, but they are not its children.
+        // A subshell can list its parent shell's jobs, but those jobs are not children of the subshell.
         let own = shell.state.jobs.filter { $0.process.process.parent == shell.process.id }
         let named = options.operands.map { word in
             find(word, shell).flatMap { job in own.first { $0.number == job.number } }
@@ -197,7 +197,7 @@ package enum SignalName {
         "XCPU", "XFSZ", "VTALRM", "PROF", "WINCH", "POLL", "PWR", "SYS",
     ]
 
-    /// `TERM` for `TERM`, `SIGTERM`, `term` and `15`; `EXIT` for 0.
+    /// Normalizes a signal name: `TERM`, `SIGTERM`, `term` and `15` become `TERM`, and `0` becomes `EXIT`.
     package static func canonical(_ word: String) -> String? {
         if let number = Int(word) {
             if number == 0 { return "EXIT" }

@@ -54,7 +54,7 @@ extension Builtins {
         var isComplete = false
     }
 
-    /// Reads byte by byte, since what follows the line belongs to the next reader.
+    /// Reads byte by byte, so that the input after the line is left for the next reader.
     private static func readLine(
         _ io: Descriptors, isRaw: Bool, delimiter: UInt8?, limit: Int?
     ) async throws -> InputLine {
@@ -76,7 +76,7 @@ extension Builtins {
             }
             line.characters.append((byte, false))
             if let limit, line.characters.count >= limit {
-                // A real terminal returns at this key. Here the learner has also pressed Enter, which must answer nothing else.
+                // A real terminal needs no Enter here, but the learner had to press it. Discard the rest of the line.
                 (io.input as? TerminalSource)?.discardRestOfLine()
                 line.isComplete = true
                 return line

@@ -80,7 +80,7 @@ extension Builtins {
         return found.count < names.count ? 1 : 0
     }
 
-    /// Prints the commands that recreate the variables. Without `names`, selects those with the attributes `wanted`.
+    /// Prints commands that recreate variables. If `names` is empty, selects variables with the attributes `wanted`.
     private static func show(
         _ names: [String], with wanted: String, _ command: String, _ shell: Interpreter,
         _ io: Descriptors

@@ -3,7 +3,7 @@ import Simulation
 
 /// The commands that a shell runs itself, because they change the shell or are cheap.
 enum Builtins {
-    /// Runs one builtin: `arguments` begin with its name.
+    /// Runs one builtin. The first of `arguments` is the builtin's name.
     typealias Builtin =
         @Sendable (_ shell: Interpreter, _ arguments: [String], _ io: Descriptors) async throws ->
         Int32
@@ -29,7 +29,7 @@ enum Builtins {
         "false": { _, _, _ in 1 },
         "echo": { shell, arguments, io in
             let words = Array(arguments.dropFirst())
-            // dash's `echo` differs from the others only if there is an option or a backslash.
+            // `echo` behaves differently in dash only if its arguments have an option or a backslash.
             let isDash =
                 !shell.state.dialect.isBash
                 && (words.first?.hasPrefix("-") == true || words.contains { $0.contains("\\") })
@@ -63,8 +63,8 @@ enum Builtins {
             }
             return try await builtin(shell, Array(arguments.dropFirst()), io)
         },
-        // Does nothing: the prompt already completes words, also after an alias, so the setup that
-        // courses describe is not needed.
+        // `complete` does nothing. The prompt already completes words, even after an alias, so the setup that courses
+        // describe is not needed.
         "complete": { _, _, _ in 0 },
 
     ]
@@ -251,7 +251,7 @@ extension String {
 
 /// What `echo` prints.
 enum EchoText {
-    /// The `echo` of dash, Debian's `sh`: it always decodes escapes, and knows only one `-n`.
+    /// The `echo` of dash, Debian's `sh`: it always decodes escapes, and accepts only a single `-n`.
     static func renderAsDash(_ arguments: [String]) -> [UInt8] {
         let endsLine = arguments.first != "-n"
         let text = arguments.dropFirst(endsLine ? 0 : 1).joined(separator: " ")

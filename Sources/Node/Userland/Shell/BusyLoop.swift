@@ -3,11 +3,10 @@
 /// ```
 /// while true; do :; done        while [ 1 ]; do i=$((i + 1)); done        until false; do echo x > /dev/null; done
 /// ```
-/// Courses use such loops to generate load. The shell counts their CPU time without running
-/// them (`Work`).
+/// Courses use such loops to generate load. The shell charges CPU time for the loops without running them (`Work`).
 struct BusyLoop {
     private let functions: Set<String>
-    /// Whether the loop may update counters. False if a trap, a prompt or `set -e` could see them.
+    /// Whether the loop may update counters. False if a trap, a prompt or `set -e` could see the counters.
     private let mayCount: Bool
 
     private static let comparisons: Set<String> = ["-eq", "-ne", "-lt", "-le", "-gt", "-ge"]
@@ -19,7 +18,7 @@ struct BusyLoop {
         mayCount = !state.isInteractive && state.traps.isEmpty && !state.options.contains(.errexit)
     }
 
-    /// Whether `condition` has the same status each time, and no effect.
+    /// Whether `condition` always gives the same status and has no effect.
     func isConstant(_ condition: Script) -> Bool {
         all(condition) { command in
             guard command.redirections.isEmpty else { return false }

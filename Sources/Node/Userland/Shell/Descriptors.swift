@@ -9,7 +9,7 @@ struct Descriptors: Sendable {
     var terminal: (any Terminal)?
     /// The descriptors that write to the terminal.
     var terminalSinks: Set<Int> = []
-    /// If descriptor 1 is a pipe or a substitution: the background jobs that have inherited it, and so keep it open.
+    /// The background jobs that keep descriptor 1 open. Nil unless that descriptor goes to a pipe or a substitution.
     ///
     /// Differs: a pipe ends with a script that writes into it, even if that script's background jobs still run.
     var outputJobs: Confined<[RunningProcess]>?
@@ -62,7 +62,7 @@ struct Descriptors: Sendable {
         if number == 0 { terminal = nil }
     }
 
-    /// These descriptors, with each one that was not redirected taken from `permanent`.
+    /// Returns a copy that keeps the redirected descriptors, and takes all other descriptors from `permanent`.
     func inheriting(_ permanent: Descriptors) -> Descriptors {
         var result = self
         let added =
@@ -102,7 +102,7 @@ struct FileSink: ByteSink {
     let file: OpenFile
     /// The path at which it was opened.
     let path: String
-    /// The standard error of the process that opened the file. NFS errors go here: `WriteError` has no case for them.
+    /// The standard error of the opening process. NFS errors are written here, as `WriteError` has no case for them.
     let standardError: any ByteSink
 
     var discards: Bool { path == "/dev/null" }
@@ -121,7 +121,7 @@ struct FileSink: ByteSink {
 struct EndlessSource: ByteSource {
     let simulation: Simulation
     let random: RandomStream?
-    /// The `Work` of the reading process. Reads are counted, because a program may never write.
+    /// The `Work` of the reading process. Reads are charged as work, because a program might never write.
     let work: Work
 
     func read(upTo limit: Int) async throws(CancellationError) -> [UInt8]? {

@@ -41,7 +41,7 @@ struct FieldBuilder {
                 index = end
                 continue
             }
-            // Blanks and at most one non-blank separator together form one delimiter.
+            // One delimiter consists of any blanks and at most one non-blank separator.
             var sawOther = false
             while index < bytes.count, separators.contains(bytes[index]) {
                 if !bytes[index].isSpace {

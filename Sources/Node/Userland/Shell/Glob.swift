@@ -24,7 +24,7 @@ struct Glob: Sendable {
     private var elements: [Element] = []
     /// Whether the pattern contains a wildcard.
     private(set) var hasWildcards = false
-    /// The text it matches if it has no wildcards.
+    /// The text that the pattern matches if the pattern has no wildcards.
     private(set) var plainText = ""
 
     private var hasGroups = false
@@ -95,7 +95,7 @@ struct Glob: Sendable {
         return nil
     }
 
-    /// Reads a bracket expression from after its `[`; nil if it is not closed.
+    /// Parses a bracket expression, starting after the `[`; nil if the closing bracket is missing.
     private static func set(
         _ scalars: [Unicode.Scalar], from start: Int
     ) -> (Element, next: Int)? {
@@ -211,7 +211,7 @@ struct Glob: Sendable {
 
 /// The character classes such as `[:alpha:]`, for ASCII.
 enum CharacterClass {
-    /// The class written at `index` as `[:name:]`, and where it ends.
+    /// Parses a class such as `[:alpha:]` at `index`, and returns its members and its end position.
     static func named(
         _ scalars: [Unicode.Scalar], at index: Int
     ) -> (members: [ClosedRange<UInt32>], next: Int)? {
@@ -237,7 +237,7 @@ enum CharacterClass {
 extension Process {
     /// The paths that match a pattern, sorted; empty if none does.
     ///
-    /// A part that is followed by a slash matches only directories, also at the end: `*/`.
+    /// A component that is followed by a slash matches only directories. This includes the last component, as in `*/`.
     package func paths(matching pattern: String) -> [String] { paths(matching: pattern, []) }
 
     func paths(matching pattern: String, _ options: Set<ShellOption>) -> [String] {

@@ -1,6 +1,6 @@
 import Simulation
 
-/// An array of bash. The keys of an indexed one are decimal numbers.
+/// A bash array. The keys of an indexed array are decimal numbers.
 ///
 /// Differs: an associative array lists its keys in sorted order; bash's order is that of a hash.
 struct ShellArray: Sendable {
@@ -36,7 +36,7 @@ struct ShellArray: Sendable {
 
 /// Reading and assigning arrays.
 extension Interpreter {
-    /// A plain variable counts as an array of one element.
+    /// The array `name`. A plain variable is treated as an array with one element.
     func array(_ name: String) -> ShellArray {
         let name = state.resolved(name)
         if name == "FUNCNAME" { return ShellArray(state.functionNames.reversed()) }
@@ -56,7 +56,7 @@ extension Interpreter {
         let name = state.resolved(String(reference[..<bracket]))
         let index = String(reference[bracket...].dropFirst().dropLast())
         if array(name).isAssociative { return (name, index) }
-        // An index can contain another element, so limit the recursion.
+        // An index can itself refer to an array element, so limit the recursion.
         state.callDepth += 20
         defer { state.callDepth -= 20 }
         let bad = ShellFailure("\(reference): bad array subscript", status: 1)
@@ -72,7 +72,7 @@ extension Interpreter {
         return "\(name)[\(try await singleText(index, io))]"
     }
 
-    /// A builtin's operand `name[index]` with its index expanded once more, as in `unset 'n[$k]'`.
+    /// Expands the index in a builtin's operand `name[index]` once more, as `unset 'n[$k]'` requires.
     func expandingIndex(of operand: String, _ io: Descriptors) async throws -> String {
         guard operand.hasSuffix("]"), let bracket = operand.firstIndex(of: "[") else {
             return operand
@@ -134,7 +134,7 @@ extension Interpreter {
         return true
     }
 
-    /// The items of `$@` or `${name[@]}` after the parameter's modifier; nil if it is expanded as one value.
+    /// Expands `$@` or `${name[@]}` to a list, with the modifier applied; nil if the result is a single value.
     func items(of parameter: Parameter, _ io: Descriptors) async throws -> [String]? {
         guard parameter.allSign != nil else { return nil }
         let isArray = parameter.index != nil

@@ -94,7 +94,7 @@ extension Interpreter {
         }
     }
 
-    /// Runs `body`. If it fails, prints the error and abandons the line or exits the shell.
+    /// Runs `body`. If `body` fails, prints the error, and then abandons the line or exits the shell.
     func reporting<Result>(
         _ io: Descriptors, _ body: () async throws -> Result
     ) async throws -> Result {
@@ -180,7 +180,7 @@ extension Interpreter {
         return state.lastStatus
     }
 
-    /// Counts an iteration. Periodically checks `isBusy`, and then spins until a signal arrives.
+    /// Counts an iteration, and periodically calls `isBusy`. If the loop is busy, spins until a signal arrives.
     private func spin(after turns: inout Int, if isBusy: (BusyLoop) -> Bool) async throws {
         turns += 1
         guard turns.isMultiple(of: ShellLimits.turnsBeforeSpin), let loop = BusyLoop(state),

@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// Expansions, in POSIX's order: tilde, parameters, commands and arithmetic; fields; paths; quotes.
+/// Expands words in POSIX order: tilde, parameters, commands, arithmetic, field splitting, globbing, quote removal.
 extension Interpreter {
     /// The fields that `words` become.
     func fields(_ words: [Word], _ io: Descriptors) async throws -> [String] {
@@ -168,7 +168,7 @@ extension Interpreter {
         return sink.bytes
     }
 
-    /// Evaluates an expression and performs its assignments. With `command`, an error ends only that command.
+    /// Evaluates an expression and performs its assignments. If `command` is set, an error ends only that command.
     func arithmetic(_ expression: String, in command: String? = nil) throws -> Int {
         var evaluator = Arithmetic(expression) { [self] in try? value(at: $0) }
         do {
@@ -209,7 +209,7 @@ extension Interpreter {
         return value
     }
 
-    /// Reports that the current command has read the variable `name`, if that is in the environment.
+    /// Reports that the current command has read the variable `name`. Only exported variables are reported.
     func noteRead(of name: String) {
         guard let variable = state.variables[name], variable.isExported else { return }
         TypedWork.noteRead(.variable(name: name, value: variable.value ?? ""))

@@ -68,7 +68,7 @@ extension Interpreter {
         }
     }
 
-    /// bash's `/dev/tcp/HOST/PORT`.
+    /// Opens a connection for bash's special path `/dev/tcp/HOST/PORT`.
     private func connect(_ target: String, to numbers: [Int], _ io: inout Descriptors) async throws
     {
         let parts = target.split(separator: "/")
@@ -93,7 +93,7 @@ extension Interpreter {
         }
     }
 
-    /// Starts the commands of `<(...)` or `>(...)` at the other end of a pipe; false for another `part`.
+    /// Starts the commands of `<(...)` or `>(...)` at the other end of a pipe. Returns false for any other `part`.
     private func connectProcess(_ part: WordPart, to numbers: [Int], _ io: inout Descriptors) throws
         -> Bool
     {
@@ -109,7 +109,7 @@ extension Interpreter {
             io.set(numbers[0], to: pipe as any ByteSource)
         case .processInput(let script):
             inner.set(0, to: pipe as any ByteSource)
-            // Later redirections by `exec` must not make the reader write into its own pipe.
+            // Hide the `exec` redirections from the reading process, so that it cannot write into its own pipe.
             let outer = state.permanent.take()
             defer { state.permanent = outer }
             let reader = try startSubshell(

@@ -61,7 +61,7 @@ extension Interpreter {
         }
     }
 
-    /// Runs what a name stands for: a function, a builtin, or else a program.
+    /// Runs the named command, which is a function, a builtin, or else a program.
     private func run(
         _ fields: [String], named name: String, _ values: [(String, String)], _ io: Descriptors,
         isTail: Bool
@@ -77,7 +77,7 @@ extension Interpreter {
                 return 0
             }
             if !state.dialect.isBash, Builtins.special.contains(name), name != "exec" {
-                // POSIX: assignments before a special builtin persist. With `exec`, the program gets them instead.
+                // In POSIX, assignments before a special builtin persist. `exec` passes them to its program instead.
                 for (name, value) in values { try assign(name, value) }
                 return try await call(builtin, fields, io)
             }
@@ -266,7 +266,7 @@ extension Interpreter {
         }
     }
 
-    /// What `set -x` shows.
+    /// Prints a command for `set -x`.
     private func trace(_ words: [String], prefix: String = "", _ io: Descriptors) async {
         guard state.options.contains(.xtrace) else { return }
         let shown =

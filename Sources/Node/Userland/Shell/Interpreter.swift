@@ -11,10 +11,10 @@ import Simulation
 /// 1. A stage of a pipeline, `( )`, `$( )` and `&` run in a process of their own, on a copy of the
 ///    state; everything else runs in the shell's own task.
 /// 2. Every command takes a little simulated time (`ShellLimits`), so no script stops the clock.
-/// 3. `Unwind` is how control leaves a command early; `ShellFailure` becomes a message where it is
-///    caught, at the simple command.
+/// 3. A command exits early by throwing `Unwind`. A `ShellFailure` is caught at the simple command, which prints the
+///    failure as a message.
 ///
-/// `$$` is the number of the main shell, also in subshells.
+/// `$$` is the PID of the main shell, even in a subshell.
 final class Interpreter: Sendable {
     let process: Process
     let shellID: Int
@@ -248,7 +248,7 @@ final class Interpreter: Sendable {
         return try await wait(for: child)
     }
 
-    /// Runs a program in place of this shell: what `exec` does.
+    /// Replaces this shell with a program, as `exec` does.
     func replace(
         with executable: Executable, environment: [String: String], _ io: Descriptors
     ) async throws -> Int32 {
@@ -347,7 +347,7 @@ final class Interpreter: Sendable {
         }
     }
 
-    /// Runs text as the shell would: `eval`, a trap.
+    /// Parses and runs `text`, for `eval` or a trap.
     @discardableResult
     func runText(_ text: String, _ io: Descriptors, line: Int = 1, isTyped: Bool = false)
         async throws -> Int32
@@ -412,8 +412,8 @@ final class Interpreter: Sendable {
         await show("\(state.dialect.name): \(failure.message)\n", io)
     }
 
-    /// Prints an error of a builtin that is also a BusyBox program. In ash such errors begin with
-    /// the shell's program name and have no line number.
+    /// Prints an error for a builtin that also exists as a BusyBox program. In ash, such errors begin with the name of
+    /// the shell program and have no line number.
     func complainAsProgram(_ message: String, _ io: Descriptors) async {
         if state.dialect.isBash { return await complain(message, io) }
         await show("sh: \(message)\n", io)
@@ -424,14 +424,14 @@ final class Interpreter: Sendable {
         await show(state.dialect.prefix(line: state.line) + message + "\n", io)
     }
 
-    /// Notes refusals here, because a redirected error bypasses the process's standard error.
+    /// Prints an error. Refusals are noted here, because a redirected error bypasses the process's standard error.
     private func show(_ error: String, _ io: Descriptors) async {
         process.simulation.gaps.noteRefusals(in: error.bytes, on: process.machine.hostname)
         await io.complain(error)
     }
 }
 
-/// A program given as a closure: a subshell.
+/// A program whose code is a closure. Subshells use this type.
 struct InlineProgram: Program {
     let body: @Sendable (Process) async -> Int32
 
@@ -454,7 +454,7 @@ extension Signal {
 }
 
 extension Pipeline {
-    /// Whether `set -e` checks this status. A compound command only passes on an inner command's status.
+    /// Whether `set -e` checks this pipeline's status. A compound command just passes on an inner command's status.
     var failsByItself: Bool {
         switch commands[0].kind {
         case .simple, .subshell, .test, .arithmetic: true
@@ -464,7 +464,7 @@ extension Pipeline {
 }
 
 extension AndOrList {
-    /// Whether its only pipeline sends its output elsewhere, as in `server > log`.
+    /// Whether the list is a single pipeline that redirects its output, as in `server > log`.
     var redirectsOutput: Bool {
         rest.isEmpty
             && first.commands.last?.redirections.contains {

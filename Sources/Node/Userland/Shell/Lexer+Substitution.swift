@@ -35,7 +35,7 @@ extension Lexer {
         return .parameter(Parameter(name: text([next])))
     }
 
-    /// Whether a `<(...)` or `>(...)` begins here, which only bash has.
+    /// Whether a `<(...)` or `>(...)` begins here. Only bash has this syntax.
     var startsProcessOutput: Bool {
         dialect.isBash && peek(1) == UInt8(ascii: "(") && "<>".utf8.contains(input[position])
     }
@@ -124,7 +124,7 @@ extension Lexer {
         }
     }
 
-    /// Reads the expression up to `end`, and then skips `closedBy` closing bytes.
+    /// Reads the expression up to `end`, and then skips the closing delimiter, which is `closedBy` bytes long.
     mutating func arithmetic(from start: Int, to end: Int, closedBy: Int = 2) throws(SyntaxError)
         -> WordPart
     {
@@ -251,7 +251,7 @@ extension Lexer {
         try bracedWord(isQuoted: isQuoted, stops: []).word
     }
 
-    /// A word up to `}` or one of `stops`, which is skipped and returned.
+    /// Reads a word up to `}` or a byte in `stops`. Consumes that byte, and returns it with the word.
     private mutating func bracedWord(
         isQuoted: Bool, stops: [UInt8]
     ) throws(SyntaxError) -> (word: Word, stop: UInt8) {

@@ -1,8 +1,7 @@
 /// Splits shell text into operators and words.
 ///
-/// Words are parsed on the way, with the substitutions inside them: `$(...)` holds a whole program,
-/// so the lexer hands over to a `Parser` there and takes over again after the `)`. The lexer works
-/// on bytes, because all shell syntax is ASCII.
+/// The lexer also parses each word and its substitutions. `$(...)` holds a whole program, so the lexer calls a `Parser`
+/// for the program and resumes after the `)`. The lexer works on bytes, because all shell syntax is ASCII.
 struct Lexer: Sendable {
     enum Token: Sendable {
         case word(Word)
@@ -19,7 +18,7 @@ struct Lexer: Sendable {
     var depth = 0
     var aliases: [String: String] = [:]
     let dialect: ShellDialect
-    /// Whether extended patterns such as `@(a|b)` belong to a word.
+    /// Whether an extended pattern such as `@(a|b)` is read as part of a word.
     var hasExtendedGlobs = false
     /// Whether a substitution becomes literal text, exactly as it was typed. See `ShellTokens`.
     var keepsSubstitutionsAsText = false
@@ -27,7 +26,7 @@ struct Lexer: Sendable {
     var openCommandStart: Int?
     /// Whether the input is complete, so that no later text can finish an open construct.
     let isFinal: Bool
-    /// The number of here-document lines that were removed after the current line.
+    /// How many here-document lines followed the current line and have been removed from the input.
     private var takenLines = 0
     /// Whether the text has ended right after a backslash and a newline.
     private var endsContinued = false
@@ -46,7 +45,7 @@ struct Lexer: Sendable {
     /// The ranges of the alias names in the input. Each name is followed by its expansion.
     private(set) var aliasNames: [Range<Int>] = []
 
-    /// Inserts the expansion of the alias that was just read at the current position.
+    /// At the current position, inserts the expansion of the alias that was just read.
     mutating func insert(_ text: [UInt8], for name: String) {
         aliasNames.append(max(0, position - name.utf8.count)..<position)
         input.insert(contentsOf: text, at: position)
@@ -186,7 +185,7 @@ struct Lexer: Sendable {
         }
     }
 
-    /// The text up to `quote`, which is skipped.
+    /// Reads the text up to `quote`, and consumes the quote.
     private mutating func upTo(_ quote: UInt8) throws(SyntaxError) -> [UInt8] {
         let start = position
         while let byte = peek() {
@@ -269,7 +268,7 @@ struct Lexer: Sendable {
         if depth > ShellLimits.parserDepth { throw .tooDeep }
     }
 
-    /// Takes the here-document for `delimiter` out of the text: it starts after this line.
+    /// Removes and returns the here-document that starts after the current line and ends at `delimiter`.
     mutating func hereDocument(_ delimiter: Word, stripsTabs: Bool) throws(SyntaxError) -> Word {
         let end = Array(delimiter.parts.map(Self.plainText).joined().utf8)
         guard let lineEnd = input[position...].firstIndex(of: .newline) else {

@@ -5,7 +5,7 @@
 struct Parser {
     var lexer: Lexer
     private var peeked: Lexer.Token?
-    /// The lexer before `peeked` was read.
+    /// The lexer's state before `peeked` was read.
     private var beforePeek: Lexer?
     /// The aliases are stored in the lexer, so that they also apply inside `$(...)`.
     var aliases: [String: String] {
@@ -114,8 +114,8 @@ struct Parser {
         }
     }
 
-    /// Commands up to one of `closers` (reserved words or operators), which stays unread; with no
-    /// closers, up to the end of the text.
+    /// Parses commands up to a token in `closers` (a reserved word or an operator), and leaves that token unread. If
+    /// `closers` is empty, parses to the end of the text.
     mutating func script(until closers: Set<String>) throws(SyntaxError) -> Script {
         var script = Script()
         while true {
@@ -189,7 +189,7 @@ struct Parser {
 }
 
 extension Lexer {
-    /// Where the token after `before` starts.
+    /// The position of the first token that follows the lexer state `before`.
     func skippedStart(before: Lexer?) -> Int {
         guard var before else { return position }
         before.skipBlanks()

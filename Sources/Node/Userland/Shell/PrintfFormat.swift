@@ -9,7 +9,7 @@ struct PrintfFormat {
     private var isStopped = false
     /// Whether `%q` is supported, as in bash.
     private let knowsQuoting: Bool
-    /// Whether widths count characters, as in awk, and not bytes.
+    /// Whether widths are measured in characters, as in awk, instead of bytes.
     private let countsCharacters: Bool
     /// The current local time, for bash's `%(FORMAT)T`.
     private let now: CivilTime?
@@ -23,7 +23,7 @@ struct PrintfFormat {
         self.now = now
         self.arguments = arguments[...]
         let bytes = format.bytes
-        // The format is used again while arguments are left.
+        // Reuse the format as long as arguments remain.
         repeat {
             let before = self.arguments.count
             run(bytes)
@@ -155,7 +155,7 @@ struct PrintfFormat {
         return true
     }
 
-    /// The ID of an etcd member can be too large for a signed number.
+    /// Parses an unsigned number. Some values, such as etcd member IDs, do not fit in a signed number.
     private mutating func unsigned(_ word: String) -> UInt {
         let large = word.hasPrefix("0x") ? UInt(word.dropFirst(2), radix: 16) : UInt(word)
         return large.flatMap { $0 > Int.max ? $0 : nil } ?? UInt(bitPattern: integer(word))
@@ -171,7 +171,7 @@ struct PrintfFormat {
         let digits = word.hasPrefix("-") || word.hasPrefix("+") ? String(word.dropFirst()) : word
         if let value = Arithmetic.number(digits), !digits.contains("#") { return sign &* value }
         errors.append(invalid(word))
-        // bash prints the digits that the word begins with.
+        // For an invalid number, bash prints the leading digits.
         return knowsQuoting ? sign * (Int(digits.prefix(while: \.isNumber)) ?? 0) : 0
     }
 
@@ -195,7 +195,7 @@ struct PrintfFormat {
             UInt8(ascii: "-"): \.isLeft, UInt8(ascii: "0"): \.hasZeros,
             UInt8(ascii: "+"): \.hasPlus,
             UInt8(ascii: " "): \.hasSpace, UInt8(ascii: "#"): \.isAlternate,
-            // The C locale groups no digits.
+            // The flag has no effect, because the C locale does not group digits.
             .singleQuote: \.isGrouped,
         ]
 
@@ -285,7 +285,7 @@ enum FloatText {
 struct ExactDecimal {
     /// The digits, without leading zeros.
     private(set) var digits: [Int]
-    /// The number of digits before the point; negative if zeros follow the point.
+    /// The decimal point's position relative to the first significant digit: 2 for 12.3, -2 for 0.001.
     private var pointAt: Int
 
     init(_ value: Double) {
@@ -294,7 +294,7 @@ struct ExactDecimal {
             pointAt = 0
             return
         }
-        // significand * 2^shift, in base 10, least significant digit first.
+        // Compute significand * 2^shift in base 10, with the least significant digit first.
         let shift = Int(value.exponent) - 52
         var number = String(value.significandBitPattern | (value.isNormal ? 1 << 52 : 0))
             .reversed().map { Int(String($0)) ?? 0 }

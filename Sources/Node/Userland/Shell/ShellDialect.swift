@@ -24,7 +24,7 @@ package struct ShellDialect: Sendable, Hashable {
 
     var isBash: Bool { kind == .bash }
 
-    /// `name: line 3: ` or `name: `.
+    /// The prefix of an error message: `name: line 3: ` or `name: `.
     func prefix(line: Int) -> String { showsLines ? "\(name): line \(line): " : "\(name): " }
 
     func notFound(_ command: String) -> String {

@@ -164,7 +164,7 @@ package struct ShellProgram: Program {
 extension Interpreter {
     /// Runs a whole program text, command by command.
     ///
-    /// A text that is one simple command is run in place of the shell, as ash does for `sh -c`.
+    /// If the text is a single simple command, that command replaces the shell, as ash does for `sh -c`.
     func runWhole(_ text: [UInt8], _ io: Descriptors) async throws -> Int32 {
         var parser = Parser(text, state)
         var status: Int32 = 0

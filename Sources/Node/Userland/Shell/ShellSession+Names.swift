@@ -46,7 +46,7 @@ extension ShellSession {
     /// The names of all variables that are set, sorted.
     package var variableNames: [String] { shellState.variables.keys.sorted() }
 
-    /// The variables that programs started here get.
+    /// The environment that this shell passes to the programs that it starts.
     package var environment: [String: String] { shellState.environment }
 
     /// What an alias stands for.

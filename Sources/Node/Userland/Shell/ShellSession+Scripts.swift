@@ -16,17 +16,17 @@ extension ShellSession {
         Definitions(state: interpreter.state, folder: process.workingDirectory)
     }
 
-    /// Calls `handler` after each command outside subshells, with its line and whether `set -e` would stop there.
+    /// Calls `handler` after each command, except in subshells. Passes the line number and whether `set -e` would exit.
     package func onCommandEnd(_ handler: @escaping @Sendable (Int, Bool) -> Void) {
         interpreter.state.onCommandEnd = handler
     }
 
-    /// Calls `handler` after each pipeline of a line at the prompt, with its text and exit code.
+    /// Calls `handler` after each pipeline typed at the prompt, passing the pipeline's text and exit code.
     package func onTypedCommand(_ handler: @escaping @Sendable (String, Int32) async -> Void) {
         interpreter.state.onTypedCommand = handler
     }
 
-    /// Applies another shell's changes between `old` and `new`, except to the prompt and options.
+    /// Applies the changes that another shell made between `old` and `new`. Keeps this shell's prompt and options.
     package func adopt(_ new: Definitions, since old: Definitions) {
         for (name, variable) in new.state.variables where name != "PS1" {
             let before = old.state.variables[name]

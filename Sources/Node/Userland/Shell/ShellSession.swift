@@ -2,7 +2,7 @@ import Encoding
 package import Machine
 package import Simulation
 
-/// A shell that is given its lines one by one: an interactive shell, the master's prompt.
+/// A shell that receives its input line by line, such as an interactive shell or the master's prompt.
 ///
 /// It keeps variables, functions and the working directory from line to line. A line that is not
 /// yet a whole command is kept too (`wantsMore`), and the next line continues it.
@@ -70,7 +70,7 @@ package final class ShellSession: Sendable {
         return Prompt.expand(interpreter.value("PS1") ?? "", interpreter)
     }
 
-    /// Forgets an unfinished command: Ctrl-C at the prompt.
+    /// Discards an unfinished command, as Ctrl-C at the prompt does.
     package func abandonInput() {
         input.value.pending = ""
         interpreter.state.lastStatus = 130
@@ -120,7 +120,7 @@ package final class ShellSession: Sendable {
         return await run(text, isTyped: true)
     }
 
-    /// Runs a whole text: a start-up file, or what is left at the end of input.
+    /// Runs a whole text, such as a start-up file or the unfinished command that remains when the input ends.
     @discardableResult
     package func run(text: String) async -> Int32 { await run(text, isTyped: false) }
 
@@ -235,7 +235,7 @@ package final class ShellSession: Sendable {
         return { [input] in input.value.diversion = nil }
     }
 
-    /// Reads lines at the terminal until Ctrl-D, `exit` or the loss of a remote terminal's connection; gives the exit status.
+    /// Reads lines until Ctrl-D, `exit`, or the loss of a remote terminal's connection. Returns the exit status.
     package func runInteractively(_ terminal: any Terminal) async -> Int32 {
         let leave = becomeForeground(at: terminal)
         defer { leave() }

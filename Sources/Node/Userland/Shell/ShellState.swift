@@ -10,9 +10,9 @@ struct ShellState: Sendable {
         var isReadOnly = false
         /// Where the value came from.
         var origin = Origin.world
-        /// Set instead of `value` for an array.
+        /// The elements of an array variable, which does not use `value`.
         var array: ShellArray?
-        /// Letters of `declare`: `i` for integers, `l` and `u` for case, `n` for a reference.
+        /// The attributes from `declare`: `i` for an integer, `l` and `u` for letter case, and `n` for a reference.
         var attributes: Set<Character> = []
     }
 
@@ -31,7 +31,7 @@ struct ShellState: Sendable {
     enum HeldResource: Sendable {
         /// The temporary file for `<(...)` as an argument.
         case file(String)
-        /// The temporary file for `>(...)` as an argument. The script reads it afterwards.
+        /// The temporary file for `>(...)` as an argument. The `Script` reads the file afterwards.
         case feed(String, Script, Descriptors)
         /// For `<(...)` or `>(...)` as a redirection target. `reader` is the process of `>(...)`.
         case pipe(BytePipe, reader: RunningProcess?)
@@ -42,7 +42,7 @@ struct ShellState: Sendable {
     var variables: [String: Variable] = [:]
     /// `$0`.
     var name: String
-    /// `$1` and those after it.
+    /// The positional parameters `$1`, `$2` and so on.
     var positional: [String] = []
     var functions: [String: Command] = [:]
     var aliases: [String: String] = [:]
@@ -51,10 +51,10 @@ struct ShellState: Sendable {
     var nextHistory = 1
     /// For each active function call, the variables that its `local` declarations have hidden.
     var hidden: [[String: Variable?]] = []
-    /// Commands by signal name (`EXIT`, `TERM`, `INT`, `HUP`).
+    /// The trap commands, by signal name (`EXIT`, `TERM`, `INT`, `HUP`).
     var traps: [String: String] = [:]
     var options: Set<ShellOption> = [.braceexpand]
-    /// Whether the commands come from standard input, or from `-c`.
+    /// Whether the commands come from standard input (`readsInput`), or from `-c` (`runsArgument`).
     var readsInput = false
     var runsArgument = false
     /// The active functions, outermost first.
@@ -74,16 +74,16 @@ struct ShellState: Sendable {
     var jobs: [Job] = []
     var line = 1
     var isInteractive = false
-    /// Called after each command outside subshells, with its line and whether `set -e` would stop there.
+    /// Called after each command, except in subshells. Receives the line number and whether `set -e` would exit.
     var onCommandEnd: (@Sendable (_ line: Int, _ hasFailed: Bool) -> Void)?
-    /// Called after each pipeline of a line at the prompt, such as `a` and `b` in `a && b`.
+    /// Called after each pipeline typed at the prompt, such as `a` and `b` in `a && b`.
     var onTypedCommand: (@Sendable (_ text: String, _ status: Int32) async -> Void)?
     var callDepth = 0
     var loopDepth = 0
     var subshellDepth = 0
     /// The nesting depth of `$(...)`, which `set -x` shows.
     var substitutionDepth = 0
-    /// Above 0 in conditions, where `set -e` does not apply.
+    /// The nesting depth of conditions. `set -e` does not apply while the depth is above 0.
     var conditionDepth = 0
 
     var previousDirectory: String?
@@ -94,7 +94,7 @@ struct ShellState: Sendable {
     var heldForever: [HeldResource] = []
     /// The position of `getopts` within the current argument.
     var getoptsOffset = 1
-    /// When `SECONDS` was 0.
+    /// The time at which `SECONDS` was 0.
     var secondsStart: SimulatedInstant?
 
     /// The letters of `$-`.
@@ -110,7 +110,7 @@ struct ShellState: Sendable {
         !dialect.isBash || options.contains(.expandAliases) ? aliases : [:]
     }
 
-    /// The variable that `name` stands for, after `declare -n`.
+    /// The variable that `name` refers to, following any `declare -n` references.
     func resolved(_ name: String) -> String {
         var name = name
         for _ in 0..<8 {
@@ -135,7 +135,7 @@ struct ShellState: Sendable {
         variables[resolved(name)].flatMap { $0.value ?? $0.array?["0"] }
     }
 
-    /// Puts a file that bash begins to run at the front of `BASH_SOURCE`.
+    /// Adds a file to the front of `BASH_SOURCE` when bash starts to run the file.
     ///
     /// Differs: `BASH_SOURCE` lists the files being run; calling a function adds no entry.
     mutating func enter(file: String) {
@@ -164,9 +164,9 @@ enum Unwind: Error {
 struct ShellFailure: Error {
     var message: String
     var status: Int32
-    /// Ends a shell that is not interactive.
+    /// Whether the error ends a non-interactive shell.
     var isFatal: Bool
-    /// Whether the message already has its line number, as a builtin's error does in an ash script.
+    /// Whether the message already has its line number, as is true of a builtin's error in an ash script.
     var namesLine = false
     /// Whether the error ends a bash script. Otherwise the script continues on its next line.
     var endsScript = false

@@ -1,13 +1,13 @@
 /// The words and operators of a command line, as the shell's lexer reads them. Nothing is expanded or run.
 ///
-/// The line may be unfinished or wrong: completion and the tutor need its words all the same.
+/// The line may be incomplete or invalid, because completion and the tutor also need the words of such lines.
 ///
 /// ```
 ///   grep "a $X" < in | wc     word(grep) word(a $X) redirection(<) word(in) separator(|) word(wc)
 /// ```
 package struct ShellTokens {
     package enum Token: Hashable, Sendable {
-        /// A word without its quotes, and its place in the line, in bytes. A substitution stays as it was typed.
+        /// A word without its quotes, and its byte range in the line. A substitution is kept as it was typed.
         case word(String, Range<Int>)
         /// An operator such as `>` or `<<`. The word after it is its target.
         case redirection(String)
@@ -23,7 +23,7 @@ package struct ShellTokens {
     package private(set) var tokens: [Token] = []
     /// The quote that the last word has opened and not closed.
     package private(set) var openQuote: Character?
-    /// Where the commands begin in an unfinished `$(` or backquote of the last word. Unit: bytes.
+    /// If the last word has an unclosed `$(` or backquote, the byte offset at which the enclosed commands begin.
     package private(set) var openCommandStart: Int?
 
     package init(_ line: String) {
@@ -38,7 +38,7 @@ package struct ShellTokens {
         }
     }
 
-    /// Whether `word` sets a variable if it stands before a command's name, as `X=1` does.
+    /// Whether `word`, placed before a command's name, would set a variable, as `X=1` does.
     package static func isAssignment(_ word: String) -> Bool {
         let name = word.utf8.prefix { $0.isNamePart }
         return name.first?.isNameStart == true

@@ -1,4 +1,4 @@
-/// A piece of shell program, parsed: lists of pipelines of commands.
+/// A parsed shell script: lists of pipelines of commands.
 ///
 /// ```
 ///   Script  = Item { Item }                a; b & c
@@ -87,7 +87,7 @@ struct Redirection: Sendable {
         case overwrite
         /// `2>&1`, `<&3`, `>&-`.
         case duplicate
-        /// `&> file`; true for `&>>`.
+        /// `&> file`, or `&>> file` if `appends` is true.
         case both(appends: Bool)
         /// A here-document or here-string; `target` is its text.
         case text
@@ -148,7 +148,7 @@ struct Parameter: Sendable {
         case names
         /// A transformation such as `@Q` or `@U`.
         case transform(Character)
-        /// `-`, `=`, `?`, `+`; with `:` also for an empty value.
+        /// The operators `-`, `=`, `?` and `+`. With a leading `:`, they treat an empty value as unset.
         case fallback(Character, coversEmpty: Bool, Word)
         /// `#`, `##`, `%`, `%%`.
         case trim(fromEnd: Bool, longest: Bool, Word)
@@ -164,7 +164,7 @@ struct Parameter: Sendable {
     /// `${name[index]}`.
     var index: Word?
 
-    /// `@` or `*` if it stands for all positional parameters, or for all elements of an array.
+    /// The `@` or `*` that selects all positional parameters or all array elements; nil for any other parameter.
     var allSign: String? { [index?.plainText ?? name].first { $0 == "@" || $0 == "*" } }
 }
 
@@ -183,13 +183,13 @@ enum SyntaxError: Error, Sendable {
     /// The text ends in the middle; more lines could complete it.
     case incomplete(expecting: String?)
     case unterminatedQuote(Character)
-    /// A here-document is unfinished until a line with `delimiter`. Not thrown at the end of input.
+    /// A here-document still lacks its closing line, `delimiter`. This error is not thrown at the end of input.
     case openHereDocument(delimiter: String)
     case unexpected(String, expecting: String?)
     case badSubstitution(String)
     case badLoopVariable
     case badFunctionName
-    /// Something that real shells know and this one does not.
+    /// The text uses syntax that only real shells support.
     case unsupported(String)
     case tooDeep
 

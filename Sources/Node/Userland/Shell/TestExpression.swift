@@ -10,7 +10,7 @@ struct TestExpression {
 
     private let words: [String]
     private let process: Process
-    /// The shell whose variables and options `-v` and `-o` test.
+    /// The shell that provides the variables for `-v` and the options for `-o`.
     private let shell: Interpreter?
     private var position = 0
     private var depth = 0
@@ -20,7 +20,7 @@ struct TestExpression {
         throws(Failure) -> Bool
     {
         if words.isEmpty { return false }
-        // POSIX decides by the number of arguments, so that `[ "$x" = y ]` works for any x.
+        // POSIX chooses the meaning by the number of arguments, so that `[ "$x" = y ]` works for any x.
         if words.count == 1 { return !words[0].isEmpty }
         var expression = TestExpression(words: words, process: process, shell: shell)
         if words.count == 3, isBinary(words[1]) {

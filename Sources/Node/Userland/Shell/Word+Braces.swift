@@ -1,4 +1,4 @@
-/// Cutting a word at unquoted characters, and bash's brace expansion.
+/// Bash's brace expansion, and helpers that split a word at unquoted characters.
 extension Word {
     /// The rest of the word, if it begins with the unquoted `prefix`.
     func after(_ prefix: String) -> Word? {
@@ -14,7 +14,7 @@ extension Word {
         }
     }
 
-    /// `a{b,c}` is `ab ac`, and `{1..3}` is `1 2 3`.
+    /// Expands braces: `a{b,c}` becomes `ab ac`, and `{1..3}` becomes `1 2 3`.
     func expandingBraces() throws -> [Word] {
         guard
             parts.contains(where: {
@@ -63,7 +63,7 @@ extension Word {
     private static func firstBraces(in atoms: [WordPart]) throws -> (
         Range<Int>, [ArraySlice<WordPart>]
     )? {
-        // For each open brace, its position and those of its commas.
+        // For each open brace, the positions of the brace and of its commas.
         var open: [[Int]] = []
         var found: (Range<Int>, [ArraySlice<WordPart>])?
         for (index, atom) in atoms.enumerated() {
@@ -83,7 +83,7 @@ extension Word {
         return found
     }
 
-    /// `1..5`, `01..10..3` or `a..e`; empty for other text.
+    /// Expands a sequence such as `1..5`, `01..10..3` or `a..e`. The result is empty for any other text.
     private static func sequence(_ source: String) throws -> [String] {
         let words = source.split(separator: "..").map(String.init)
         guard (2...3).contains(words.count), let step = words.count == 3 ? Int32(words[2]) : 1

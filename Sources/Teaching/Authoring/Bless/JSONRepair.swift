@@ -5,8 +5,8 @@ import Transcript
 /// Updates the JSON that a lab's transcript expects, so that it matches the actual output.
 /// Placeholders for varying text are kept wherever they still match.
 ///
-/// A member that only the output has is added, unless the expected object contains `"...": "..."`,
-/// which allows any further members.
+/// If the output has a member that the expected object lacks, the member is added. It is not added
+/// if the expected object contains `"...": "..."`, which allows any further members.
 struct JSONRepair {
     private let expected: [String]
 

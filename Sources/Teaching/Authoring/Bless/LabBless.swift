@@ -25,8 +25,8 @@ package struct LabBless {
         for way in [lab] + lab.routes.map(lab.on(route:)) {
             var rehearser = Rehearser(way, on: try open(way), looks: false)
             for change in rehearser.run().shown.compactMap(change)
-            // Alternative solutions share most commands, so skip a command that already has a
-            // change.
+            // Alternative solutions share most commands, so skip a command that is already listed
+            // in `changes`.
             where !changes.contains(where: { $0.command.line == change.command.line }) {
                 changes.append(change)
             }

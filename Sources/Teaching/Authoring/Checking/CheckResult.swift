@@ -12,7 +12,7 @@ package struct CheckResult: Codable, Sendable {
         package let proof: String
     }
 
-    /// A message for each expectation of the script that was not met.
+    /// One message for each of the script's expectations that was not met.
     package var problems: [String] = []
     /// The resulting hand-in. It is set only if the player's `keepsHomework` is true and the script earned full points.
     package var homework: Homework?

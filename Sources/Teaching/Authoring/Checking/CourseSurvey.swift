@@ -21,7 +21,7 @@ package struct CourseSurvey {
 
     private let texts: Texts
 
-    /// The wall-clock time after which the survey starts no further lab.
+    /// How long the survey may keep starting labs, in wall-clock time.
     private static let limit = Duration.seconds(30)
     /// The processor time allowed for one lab, in seconds.
     private static let limitPerLab = 15
@@ -72,8 +72,8 @@ package struct CourseSurvey {
         func first(_ rules: [LintFinding.Rule]) -> LintFinding? {
             rules.lazy.compactMap { rule in findings.first { $0.rule == rule } }.first
         }
-        // If the set-up or the solution failed, prefer to blame a feature that Kubarium does not
-        // simulate. If nothing failed, a missing feature may be harmless.
+        // If the set-up or the solution failed, prefer to report an unsimulated feature as the
+        // cause. If nothing failed, a missing feature may be harmless.
         if first([.setUp, .solution]) != nil, let cause = first([.gap, .setUp, .solution]) {
             return Result(rating: .cannotWork, reason: cause.message)
         }
@@ -103,7 +103,7 @@ package struct CourseSurvey {
 }
 
 extension Texts {
-    /// A table shows at most this many characters of the reason why a lab does not work.
+    /// The maximum number of characters that a table shows when it explains why a lab does not work.
     private static let longestReason = 100
 
     /// Returns the text that a course's table shows for `result`, such as "works" or "needs a

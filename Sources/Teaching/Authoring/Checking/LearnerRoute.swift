@@ -16,9 +16,9 @@ import Encoding
 /// kubectl create -f dow.yaml
 /// solve
 /// ```
-/// `solve` types the solutions of all open steps, and `solve STEP` stops before STEP. `?? TEXT`
-/// requires that Kubarium has printed TEXT since the last command. A route that begins with `lab`
-/// opens the lab itself, in a session that was used before. Every route must end with the lab done.
+/// `solve` types the solutions of all open steps, and `solve STEP` stops before STEP. `?? TEXT` requires that
+/// Kubarium has printed TEXT since the last command. A route that begins with `lab` must open the lab with
+/// that command, in an already used session. Every route must end with the lab done.
 ///
 /// If the lab asks for `answer VALUE` after a long output and the route's next line is something else, the
 /// value is entered automatically.

@@ -47,8 +47,8 @@ package struct RoutePlayer {
         _ routes: [(route: LearnerRoute, lab: Lab)], finished: (Int, CheckResult) -> Void
     ) throws(ClusterError) {
         var waiting = Array(routes.indices)
-        // Let the scripts of a lab share one run of the solution, unless random pauses or spellings
-        // are added, or each script needs its own screen.
+        // Let the scripts of a lab share one run of the solution. That is not possible with random
+        // pauses or spellings, or if each script needs its own screen.
         if pauses == nil, rewriteSeed == nil, !keepsHomework {
             let byLab = Dictionary(grouping: waiting) {
                 [routes[$0].lab.file, routes[$0].lab.name]
@@ -79,7 +79,7 @@ package struct RoutePlayer {
     }
 
     /// Types one lab's solution step by step. At each step, forks a process for each script that
-    /// takes over there, such as a script that begins with `solve STEP`.
+    /// starts at that step, such as a script that begins with `solve STEP`.
     ///
     /// - Returns: The indices of the scripts that could not be played this way.
     private func playAlongSolution(

@@ -1,8 +1,8 @@
 import Labs
 import Simulation
 
-/// Rewrites the commands that a test script types on the master host, without changing what they
-/// do. For example, `kubectl get pods` may become `k get pods | cat`.
+/// Respells a test script's commands for the master host, without changing their effect. For
+/// example, `kubectl get pods` may become `k get pods | cat`.
 struct RouteRewriter {
     private var random: SeededGenerator
 
@@ -47,7 +47,7 @@ struct RouteRewriter {
         }
         if once(in: 2) { line = "k" + line.dropFirst("kubectl".count) }
         switch Int.random(in: 0..<4, using: &random) {
-        // Print a space first, to separate the exit code from an output that ends without a
+        // Print a space before the exit code, in case the command's output does not end with a
         // newline.
         case 0: return line + "; echo \" $?\""
         case 1: return line + " | cat"

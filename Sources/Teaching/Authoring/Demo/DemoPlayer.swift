@@ -13,10 +13,10 @@ import Transcript
 ///     └─ b: a fresh cluster up to the step's start     t: a person has the prompt     q: the end
 /// ```
 /// **Invariants**
-/// 1. Equal keys at equal times give equal operations, because the seed determines the pauses.
-/// 2. While paused, only keys do anything.
-/// 3. A command is typed whole before it is run, and run once.
-/// 4. At the end of a step the player waits for the teacher, if there is one.
+/// 1. The same key presses at the same times give the same operations, because the seed determines the pauses.
+/// 2. While the player is paused, it reacts only to keys.
+/// 3. Each command is typed completely, and then runs exactly once.
+/// 4. If a teacher is present, the player waits for the teacher at the end of each step.
 package struct DemoPlayer: Sendable {
     package enum Key: Sendable, Hashable, CaseIterable {
         /// Pauses or resumes the demonstration.
@@ -38,8 +38,8 @@ package struct DemoPlayer: Sendable {
         case type(String, terminal: String)
         /// Run the script's command with the index `item`, and show its output.
         case run(item: Int)
-        /// Run the cluster until it meets the goals of the step to which the command `item`
-        /// belongs.
+        /// Run the cluster until the goals are met for the step that contains the script's item at
+        /// index `item`.
         case settle(item: Int)
         /// Go back: start a new cluster, run all commands before the index `before`, and show the
         /// result.
@@ -93,8 +93,8 @@ package struct DemoPlayer: Sendable {
         }
     }
 
-    /// The index of the script's item, such as a command or a passage of prose, that is playing or
-    /// is next.
+    /// The index of the script's current or next item. An item is, for example, a command or a
+    /// passage of prose.
     package var itemIndex: Int { item }
     package var isEnded: Bool { phase == .ended }
     /// The index of the step that is being played.
@@ -175,8 +175,8 @@ package struct DemoPlayer: Sendable {
         return scaled(.milliseconds(milliseconds))
     }
 
-    /// Returns how long the audience gets to read `text`, at most five seconds. The teacher can
-    /// pause the demonstration for longer.
+    /// Returns the time that the audience has for reading `text`: at most five seconds. The teacher
+    /// can pause the demonstration for longer.
     private static func readingTime(_ text: String) -> Duration {
         .milliseconds(min(5000, 800 + text.count * 25))
     }

@@ -20,12 +20,12 @@ package struct LectureCommand: Sendable, Hashable {
     }
 
     package let role: Role
-    /// The command's output, without the lines from commands that only wait. For
+    /// The command's output, without the lines printed by commands that only wait. For example, in
     /// `mv a b; clock advance 1m`, the output of `clock` is removed.
     package let output: [String]
-    /// The indices of the output lines to highlight. These are the lines that contain the text of
-    /// one of the step's `show:` lines. If there are none, they are the lines with a value that a
-    /// goal expects.
+    /// The indices of the output lines to highlight. A line is highlighted if it contains the text
+    /// of one of the step's `show:` lines. If no output line matches, the lines that contain a
+    /// goal's expected value are highlighted.
     package let marked: [Int]
 
     /// - Parameter command: The command, with the output that the console has shown.
@@ -58,7 +58,7 @@ package struct LectureCommand: Sendable, Hashable {
     }
 
     /// Shell builtins that never change the cluster. They are listed because `CommandRecord`
-    /// assumes that they might.
+    /// assumes that they might change it.
     private static let shellWords = ["cd", "exit", "export", "unset", "alias"]
 
     private static func isSetUp(_ command: Transcript.Command, _ record: CommandRecord) -> Bool {

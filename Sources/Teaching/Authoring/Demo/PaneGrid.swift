@@ -94,8 +94,8 @@ package struct PaneGrid: Sendable {
         return rows + [Self.cell(" " + status, width)]
     }
 
-    /// Wraps `lines` to `width`, and returns the last `height` rows. If there are fewer, empty rows
-    /// follow.
+    /// Wraps `lines` to `width`, and returns the last `height` rows. A shorter result is padded
+    /// with empty rows at the end.
     private static func tail(_ lines: [String], width: Int, height: Int) -> [String] {
         var rows: [String] = []
         for line in lines.reversed() {

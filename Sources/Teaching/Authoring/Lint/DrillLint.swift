@@ -59,8 +59,8 @@ package struct DrillLint {
         }
     }
 
-    /// Chooses the drills to check in which the learner builds something. `words` are names of
-    /// tasks or competencies; the other parameters are as in `drills(of:count:from:)`.
+    /// Chooses which building drills to check. In such a drill, the learner builds something. `words` are
+    /// names of tasks or competencies; the other parameters are as in `drills(of:count:from:)`.
     package func tasks(of words: [String], count: Int?, from first: UInt64) throws(LabError)
         -> [DrillName]
     {
@@ -82,8 +82,8 @@ package struct DrillLint {
         }
     }
 
-    /// Returns which of the `total` faults or tasks the drill with `index` uses. A small `count` is
-    /// spread evenly. For example, 3 drills among 30 faults use the faults 0, 10 and 20.
+    /// Returns the index of the fault or task to use for the drill at `index`, out of `total`. If `count` is small, the
+    /// drills are spread evenly. For example, 3 drills among 30 faults use the faults 0, 10 and 20.
     private static func catalogIndex(ofDrill index: Int, of count: Int?, among total: Int) -> Int {
         index * max(1, total / (count ?? total)) % total
     }
@@ -92,7 +92,7 @@ package struct DrillLint {
     /// findings, in any order.
     ///
     /// - Parameter isThorough: Whether to try all of a drill's wrong repairs and alternative
-    ///   solutions. They take long, so otherwise each drill tries only one.
+    ///   solutions. If false, each drill tries only one, to save time.
     package func play(
         _ names: [DrillName], isThorough: Bool,
         finished: (_ drill: String, _ findings: [String]) -> Void

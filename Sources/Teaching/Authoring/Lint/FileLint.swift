@@ -24,7 +24,7 @@ struct FileLint {
             let fails = lab.transcript.commands.contains { command in
                 command.exitCode ?? 0 != 0 && command.input.contains { $0.contains(name) }
             }
-            // Skip a puzzle file and the files that it extends. The puzzle's text contains them all.
+            // Skip a puzzle file and the files that it extends, because the puzzle's text contains all of those files.
             let text = String(decoding: lab.files[name] ?? [], as: UTF8.self)
             return isManifest && !fails && !lab.puzzles.values.contains { $0.contains(text) }
         }

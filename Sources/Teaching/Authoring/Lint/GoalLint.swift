@@ -13,8 +13,8 @@ struct GoalLint {
         self.texts = texts
     }
 
-    /// Makes a finding for a fault that does not make the lab unsolvable. If the lab's goals were
-    /// derived from its transcript and not written by its author, the finding is only a warning.
+    /// Makes a finding for a flaw that still leaves the lab solvable. The finding is only a warning
+    /// if the lab's goals were derived from its transcript instead of being written by its author.
     private func flaw(_ file: String, _ line: Int, _ message: String) -> LintFinding {
         lab.hasDerivedGoals
             ? LintFinding(.remark, file, line, Phrase("warning: ", "警告：")[texts.language] + message)
@@ -40,8 +40,8 @@ struct GoalLint {
         } + literals
     }
 
-    /// Reports each goal to show or do something that was already met before its step, or that the
-    /// solution has not met.
+    /// Checks the goals that require the learner to show or do something. Reports each goal that
+    /// was already met before its step, and each goal that the solution has not met.
     func findings(_ rehearsal: Rehearsal) -> [LintFinding] {
         zip(lab.steps, rehearsal.steps).flatMap { step, seen in
             seen.seenBefore.map {

@@ -27,8 +27,8 @@ struct HoleLint {
             }
             for (position, use) in uses[0].enumerated() {
                 let others = uses.compactMap { position < $0.count ? $0[position].text : nil }
-                // Skip the command if its output did not match in some run. `SolutionLint` reports
-                // that.
+                // Skip the command if its output did not match in at least one run. `SolutionLint`
+                // reports that mismatch.
                 guard others.count == rehearsals.count else { continue }
                 if let message = message(use.hole, others) {
                     findings.append(

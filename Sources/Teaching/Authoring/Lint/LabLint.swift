@@ -15,8 +15,8 @@ import Session
 /// 3. Each step has at least three hints, unless the lab `isSmall`, and each hint can be shown.
 /// 4. No placeholder accepts more than it needs to.
 /// 5. A translation has the same steps, goals, hints, points and solutions.
-/// 6. Each file of the lab is used, is valid, and equals the text that the transcript types into
-///    it.
+/// 6. Each file of the lab is used, is valid, and matches the content that the transcript writes to
+///    that file.
 /// 7. The lab's text does not give away a value that the learner should find, and the transcript
 ///    does not spell out a pod's IP address.
 /// 8. In each language, the prose states each name that a goal requires.
@@ -46,7 +46,7 @@ package struct LabLint {
         performances = Array(Self.performances.prefix(rehearsals))
     }
 
-    /// The runs that lint makes. Output that is the same in all of them is assumed never to vary.
+    /// The runs that lint performs. Output that is the same in all runs is assumed never to vary.
     private static let performances = [
         Performance(seedOffset: 0, start: .zero, pause: .zero),
         Performance(seedOffset: 1, start: .seconds(170), pause: .seconds(11)),
@@ -74,8 +74,8 @@ package struct LabLint {
         return Self.sorted(findings.map(relative)) + gapNotes(lab, rehearsals[0]).map(relative)
     }
 
-    /// Returns a note for each feature that the solution used but Kubarium does not simulate,
-    /// unless the output already says so.
+    /// Returns a note for each unsimulated feature that the solution used, unless the solution's
+    /// output already mentions that feature.
     ///
     /// Missing images are not reported. Lessons often use them on purpose, and the pod's status
     /// shows them.

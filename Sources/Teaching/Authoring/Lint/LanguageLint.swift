@@ -55,8 +55,8 @@ struct LanguageLint {
             other.name, other.kind, other.place, other.options.count
         )
             && own.hidesMap == other.hidesMap && own.proofs == other.proofs
-            // Require only that one version's answers begin with the other's, because a translation
-            // may accept additional answers after the English ones.
+            // Require only that one version's list of answers is a prefix of the other version's
+            // list, because a translation may accept additional answers after the English ones.
             && own.answers.starts(with: other.answers)
             && own.mistakes.elementsEqual(other.mistakes) { $0.values.starts(with: $1.values) }
     }

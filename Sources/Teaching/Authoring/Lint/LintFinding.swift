@@ -10,16 +10,16 @@ package struct LintFinding: Hashable, Sendable, CustomStringConvertible {
         case languages
         /// A step has too few hints, or a hint that can never be shown.
         case hints
-        /// The solution does not pass at some seed, or there is none.
+        /// The lab has no solution, or the solution fails with some seed.
         case solution
-        /// A step passes, or one of its goals holds, before the learner has done anything for it.
+        /// A step passes, or one of the step's goals holds, before the learner has worked on that step.
         case start
         /// The solution does not reach a goal, or the goal is met before its step.
         case goals
         /// A placeholder in the transcript accepts more values than necessary.
         case holes
-        /// A file of the lab is unused or invalid, or differs from the text that the transcript
-        /// types into it.
+        /// A file of the lab is unused or invalid, or differs from the content that the transcript
+        /// writes to that file.
         case files
         /// A goal requires a name that the lab has not mentioned.
         case names

@@ -33,7 +33,7 @@ struct NameLint {
                 mentioned.formUnion(step.goals.flatMap { Self.names(in: $0.label) })
             }
             let commands = Solution(lab).commands(of: step).filter { !$0.isEditor }
-            // Report a name only if a goal needs one of its words, and no earlier text has that word.
+            // Report a name only if it contains a word that a goal needs and that no earlier text mentions.
             let missingInCommands = commands.flatMap { $0.input.flatMap(Self.chosen) }.filter {
                 !Self.names(in: $0).intersection(demanded).isSubset(of: mentioned)
             }

@@ -5,14 +5,14 @@ import Races
 import Session
 import Tutor
 
-/// Checks that a puzzle's rule can be broken by some order of moves without the safeguards, but not with them.
+/// Checks that some order of moves breaks a puzzle's rule, and that the safeguards prevent this if enabled.
 package struct PuzzleLint {
     private let file: String
     private let source: String
     private let texts: Texts
     private let boot: () throws -> Search.Stage
 
-    /// Checks the puzzle `source` by itself, on the default cluster. Messages call it `file`.
+    /// Checks the puzzle `source` by itself, on the default cluster. `file` is the puzzle's name in messages.
     package init(file: String, source: String, _ texts: Texts) {
         self.init(file: file, source: source, texts, boot: LearnerSession.freshStage)
     }
@@ -44,8 +44,8 @@ package struct PuzzleLint {
 
     /// Returns the puzzle's errors, and a note on what each search has tried.
     ///
-    /// - Parameter mustBreak: Whether some order of moves must break a rule. If false, and the
-    ///   puzzle has no solution and removes no safeguard, lint checks that the rules always hold.
+    /// - Parameter mustBreak: Whether some order of moves must break a rule. If false, lint instead checks
+    ///   that the rules always hold, provided that the puzzle has no solution and removes no safeguard.
     package func findings(mustBreak: Bool = false) -> [LintFinding] {
         do throws(PuzzleError) {
             let puzzle = try Puzzle(parsing: source)
@@ -71,7 +71,7 @@ package struct PuzzleLint {
                         "a rule is broken before the first move: {0}", "第一步之前规则就已被打破：{0}",
                         failure.breach.finding))
             }
-            // Moves that never end are not a solution, because they break no rule of the puzzle.
+            // An endless sequence of moves is not a solution, because it breaks no rule of the puzzle.
             guard puzzle.ruleTexts.contains(failure.breach.rule) else {
                 throw PuzzleError(result.lines(for: puzzle).reduce("") { $0 + "\n  " + $1 })
             }

@@ -22,7 +22,7 @@ struct QuestionLint {
         }
     }
 
-    /// Checks the questions that are due once `done` steps are finished. Each answer must have a
+    /// Checks the questions that are due when the number of finished steps is `done`. Each answer must have a
     /// value in the cluster `view`, and the conditions in the question's `proof:` lines must hold.
     func findings(afterSteps done: Int, in view: any ClusterView, seed: UInt64) -> [LintFinding] {
         let judged = lab.questions.filter { $0.judgedAfter == done }

@@ -17,7 +17,7 @@ struct Rehearsal {
         /// The exit code; nil for a command in a nested shell.
         var exitCode: Int?
         var wasInterrupted: Bool
-        /// The values that named placeholders in earlier outputs have matched, by name.
+        /// The value that each named placeholder has matched in earlier outputs, keyed by the placeholder's name.
         var bindings: [String: String]
         var difference: OutputPattern.Difference?
     }
@@ -33,7 +33,7 @@ struct Rehearsal {
         var waitedBefore = true
         /// The guards (`keep:` goals) whose protected field had no value when the step began.
         var emptyGuards: [Guard] = []
-        /// The step's facts (goals to show or do something) that earlier commands had already met.
+        /// The step's facts (goals that require showing or doing something) that earlier commands had already met.
         var seenBefore: [Fact] = []
         /// The step's facts that its solution has not met.
         var unseen: [Fact] = []
@@ -55,7 +55,7 @@ struct Rehearsal {
     var questionFindings: [LintFinding] = []
     /// The features that this run needed and that Kubarium does not simulate.
     var gaps: [GapLog.Entry] = []
-    /// The API server's error for each of the lab's manifests that it has rejected, by file name.
+    /// The API server's error for each rejected manifest of the lab, keyed by file name.
     var refusals: [String: String] = [:]
 }
 

@@ -6,10 +6,10 @@ import Session
 /// what the learner is told about, and the clue is the output that reveals the cause.
 ///
 /// 1. Before the fault is planted, the application works, and neither symptom nor clue shows.
-/// 2. With the fault, both show, even some minutes later, and `check` fails.
-/// 3. Shortcuts do not pass. These are replacing the pods, and the shortcuts in the fault's file.
+/// 2. With the fault, symptom and clue both appear, even some minutes later, and `check` fails.
+/// 3. Replacing the pods does not pass, and neither do the shortcuts listed in the fault's file.
 /// 4. The correct repair passes. With two faults, the first repair only reveals the second symptom.
-/// 5. The correct repair fails if a protection of the application or the cluster is removed too.
+/// 5. Even the correct repair fails if the learner also removes a protection from the application or the cluster.
 struct RepairPlay {
     let drill: RepairDrill
     let outcomeCheck: OutcomeCheck
@@ -21,8 +21,8 @@ struct RepairPlay {
 
     /// Plays the drill, and returns a message for each broken rule.
     ///
-    /// - Parameter variant: Selects which one of the shortcuts common to all faults is tried. Nil
-    ///   tries all.
+    /// - Parameter variant: Some shortcuts apply to every fault, and this value selects one to try.
+    ///   If nil, all are tried.
     func findings(variant: Int?) -> [String] {
         if let failure = console.runHidden(drill.preparation) {
             return ["prepare: fails: \(failure)"]

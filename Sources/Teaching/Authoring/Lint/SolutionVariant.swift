@@ -118,7 +118,7 @@ struct SolutionVariant {
     }
 
     /// Returns a form of `line` that changes nothing. For example, it adds `--dry-run=client` to
-    /// `kubectl apply`. Returns nil if `line` is not a known way to write.
+    /// `kubectl apply`. Returns nil if `line` is not recognized as a command that changes data.
     private static func reading(_ line: String) -> String? {
         let kubectl =
             /(?:kubectl|\bk)(?: -n \S+)? (?:create|apply|replace|delete|patch|label|annotate|scale|run|expose|taint|drain|cordon|uncordon|set \w+|rollout undo)(?= )/
@@ -172,7 +172,7 @@ struct SolutionVariant {
 
 extension Transcript.Command {
     /// Whether the command is only a helper, such as `sleep`, `cd` or `kubectl wait`. A solution
-    /// without it is not wrong.
+    /// that omits such a command is still correct.
     fileprivate var onlyPassesTime: Bool {
         isOwn || input.isEmpty
             || input[0].withoutNamespaceFlag.contains(

@@ -16,9 +16,9 @@ struct StartLint {
 
     var findings: [LintFinding] {
         zip(lab.steps, rehearsal.steps).flatMap { step, seen in
-            // Report a goal only if it held both before the first step and when its own step began.
-            // If an earlier step made the goal true, the goal just forbids undoing that work. Goals
-            // that only forbid something are exempt, and so are steps with a set-up or a trial.
+            // Report a goal only if it held both before the first step and when its own step began. If an
+            // earlier step made the goal true, the goal only forbids undoing that work. Never report a goal
+            // that only forbids something, and skip steps that have a set-up or a trial.
             var findings = step.checks.indices
                 .filter {
                     seen.heldAtStart[$0] && seen.heldBefore[$0] && !step.checks[$0].isRestriction

@@ -18,7 +18,7 @@ struct TaskPlay {
     /// Plays the drill, and returns a message for each broken rule.
     ///
     /// - Parameter variant: Selects one extra attempt to try besides the model solution: doing
-    ///   nothing, or one of the listed alternatives. Nil tries all.
+    ///   nothing, or one of the listed alternatives. If nil, all are tried.
     func findings(variant: Int?) -> [String] {
         if let failure = stage.console.runHidden(drill.preparation) {
             return ["prepare: fails: \(failure)"]

@@ -14,8 +14,8 @@ package struct VerdictSearch {
     private let library: LabLibrary
     private let texts: Texts
 
-    /// The simulated time between two checks of a step's goals after a changed solution. It is long
-    /// because each check is slow, and most changed solutions never pass.
+    /// The simulated time between two checks of a step's goals after a changed solution was typed.
+    /// The pause is long because each check is slow, and most changed solutions never pass.
     private static let pause = Duration.seconds(10)
 
     package init(library: LabLibrary, texts: Texts) {
@@ -57,7 +57,7 @@ package struct VerdictSearch {
         return findings
     }
 
-    /// Types the lab's solution, and returns for each step the mistakes that a learner could make in its objects.
+    /// Types the lab's solution. For each step, returns the mistakes that a learner could make in the step's objects.
     private func mistakes(in lab: Lab) throws(ClusterError) -> [[Mistake]] {
         let console = try LabWorkbench(library: nil, texts: texts).console(for: lab)
         defer { console.session.shutDown() }
@@ -80,7 +80,7 @@ package struct VerdictSearch {
         }
     }
 
-    /// Returns those of `mistakes` with which the solution still finishes `step`.
+    /// Returns the `mistakes` that go undetected: the solution finishes `step` despite the mistake.
     private func passing(
         _ mistakes: [Mistake], in step: Lab.Step, of lab: Lab, _ labSession: LabSession
     )

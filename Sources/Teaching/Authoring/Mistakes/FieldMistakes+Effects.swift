@@ -4,7 +4,7 @@ import Labs
 import Session
 import Simulation
 
-/// Lists the mistakes in settings that a manifest can express in several ways. Their goals check `EffectiveFields`.
+/// Lists mistakes in settings that can be written in several ways. Goals for such settings check `EffectiveFields`.
 extension FieldMistakes {
     /// Returns the mistakes in `part`, or nil if a manifest can express `part` in only one way.
     /// `own` lists the fields that the teacher has typed.
@@ -57,8 +57,8 @@ extension FieldMistakes {
         }
     }
 
-    /// Returns the mistake of running a different command. The mistake's goal requires the words that the
-    /// teacher's command shares with the task, or all words of that command if it shares none.
+    /// Returns the mistake of running a different command. The resulting goal requires each word that occurs in both
+    /// the teacher's command and the task. If they share no word, the goal requires all words of the command.
     private func otherCommand(of container: [ObjectField.Link]) -> Mistake {
         let line = container.value(in: effective.value)["commandLine"].string ?? ""
         let script = line.replacing(/^(\S*sh )?-c\s/, with: "")
@@ -81,8 +81,8 @@ extension FieldMistakes {
         return mistake
     }
 
-    /// Returns a test that the pod's log contains the words that `script` prints and that also occur in the task.
-    /// Returns nil if there are no such words, or if `script` uses other words of the task without printing them.
+    /// Returns a test that searches the pod's log for the words of the task that `script` prints. Returns nil
+    /// if `script` prints none of the task's words, or if it also uses task words that it does not print.
     private func logTest(of script: String, or fallback: DraftGoal) -> DraftGoal? {
         let printed = script.matches(of: /\b(?:echo|printf) ([^;&|>]*)/).map {
             task.sharedWords(with: String($0.1))
@@ -191,8 +191,8 @@ extension FieldMistakes {
 
     // MARK: - Nodes
 
-    /// Returns the mistake of letting the pods run on any node. Returns nil unless `part` restricts
-    /// the pods to some nodes and the task does not say which method to use.
+    /// Returns the mistake of letting the pods run on any node. Returns nil if `part` does not
+    /// restrict the pods to some nodes, or if the task says which method to use.
     private func otherNodes(_ part: [ObjectField.Link]) -> [Mistake]? {
         let ways = ["nodeSelector", "nodeName", "nodeAffinity"]
         guard let spec = part.through("spec"), part.contains(where: { ways.contains($0.key) }),

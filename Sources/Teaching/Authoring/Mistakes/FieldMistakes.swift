@@ -8,12 +8,12 @@ import Simulation
 /// Lists the mistakes that a learner could make in one object of a step: using a different value,
 /// leaving out a part, or keeping a part that the teacher removed.
 ///
-/// The task's text decides only whether a mistake is allowed by default, and whether a goal's name may show a value.
+/// The task's text affects only two things: which mistakes are allowed by default, and which values goal names show.
 struct FieldMistakes {
     let subject: History.Subject
     let object: Value
     let before: Value?
-    /// The fields that the step has set to a value that the teacher has typed, or to a default that the task asks for.
+    /// The fields that the step has set. Each value was typed by the teacher, or is a default that the task asks for.
     let fields: [ObjectField]
     let task: Wording
     /// All objects that the teacher has written so far.
@@ -115,7 +115,7 @@ struct FieldMistakes {
         return changes + otherKinds(of: part, own) + [omission]
     }
 
-    /// Returns the mistake of omitting a member of `part` that the task names, such as `httpGet` for "HTTP probe".
+    /// Returns the mistake of omitting a member of `part`, if the task names the member ("HTTP probe" names `httpGet`).
     private func otherKinds(of part: [ObjectField.Link], _ own: [ObjectField]) -> [Mistake] {
         own.filter { $0.links.count > part.count + 1 }.map {
             Array($0.links.prefix(part.count + 1))
@@ -128,7 +128,7 @@ struct FieldMistakes {
         }
     }
 
-    /// The mistakes of keeping a label, a taint or another part that the teacher has removed.
+    /// The mistakes in which a learner keeps a label, a taint or another part that the teacher has removed.
     private var leftovers: [Mistake] {
         let left = ObjectField.writable(in: object).map { $0.part.pattern() }
         return ObjectField.writable(in: before).map(\.part).distinct
@@ -198,7 +198,7 @@ struct FieldMistakes {
         if field.value.bool != nil { return task.names(field.key) }
         if Self.isImplied(field, by: task) { return true }
         guard task.states(text) else { return false }
-        // If the task says "3 replicas", it states `replicas`, but not another field whose value is 3.
+        // A task that says "3 replicas" specifies only `replicas`, even if another field also has the value 3.
         return field.value.int == nil || task.names(field.key)
             || !fields.contains { $0.value == field.value && task.names($0.key) }
     }

@@ -19,9 +19,9 @@ struct Mistake {
     /// A change to one object of the solution.
     struct Edit {
         let subject: History.Subject
-        /// The edit applies only while this field has its original value, which prevents applying the edit twice.
+        /// The edit applies only while this field has its original value, so the edit is never applied twice.
         let anchor: ObjectField
-        /// Pairs of a JSON pointer and its new value. Nil removes the member.
+        /// Each pair has a JSON pointer and the new value at that location. A nil value removes the member.
         let changes: [(pointer: String, value: Value?)]
         /// A state that no longer holds once the change has been made.
         let original: StateCondition
@@ -45,7 +45,7 @@ struct Mistake {
     var demands: [DraftGoal]
     /// The change that reproduces the mistake; nil if the mistake cannot be reproduced.
     var edit: Edit?
-    /// Whether the teacher is asked about the mistake without a test of the edit, because other values may work.
+    /// Whether to ask the teacher about the mistake without trying the edit first, because other values may work.
     var isAlwaysAsked = false
     /// Identifies the part of an object that the mistake concerns, such as a probe.
     var part = ""

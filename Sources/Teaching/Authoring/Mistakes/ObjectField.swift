@@ -22,7 +22,7 @@ struct ObjectField: Hashable {
 
     /// The structural keys, which only contain other settings.
     static let frames = ["spec", "template", "jobTemplate", "containers", "metadata"]
-    /// The lists whose items have a name only so that other fields can refer to them.
+    /// The lists whose item names matter only because other fields refer to them.
     private static let freelyNamed = [
         "containers", "initContainers", "ports", "volumeMounts", "volumes", "metadata",
     ]
@@ -74,7 +74,7 @@ struct ObjectField: Hashable {
 
     // MARK: - What the field is
 
-    /// Whether the field only names a container, a port or a volume, so that any value has the same effect.
+    /// Whether the field is just the name of a container, a port or a volume. Any value then has the same effect.
     var isFreeName: Bool { key == "name" && Self.freelyNamed.contains(keys.dropLast().last ?? "") }
 
     /// Whether the field is the name or key of a list's item, such as a variable's name.

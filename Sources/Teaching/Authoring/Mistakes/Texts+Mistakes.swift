@@ -64,7 +64,7 @@ extension Texts {
             "gets the variable \(variable) from \(source)", "从 \(source) 获得变量 \(variable)")
     }
     func mounts(_ volume: String) -> String { either("mounts \(volume)", "挂载 \(volume)") }
-    /// - Parameter path: The mount path. Pass "" to hide the path from the learner, or nil for a read-only goal.
+    /// - Parameter path: The mount path. Pass "" to hide it from the learner, or nil to say "mounts ... read-only".
     func mounts(_ volume: String, at path: String?) -> String {
         guard let path else {
             return either("mounts \(volume) read-only", "以只读方式挂载 \(volume)")

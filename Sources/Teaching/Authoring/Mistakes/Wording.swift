@@ -51,8 +51,8 @@ struct Wording {
         key.matches(of: /[A-Z]*[a-z]+|[A-Z]+/).map { String($0.output) }
     }
 
-    /// Whether the text has `value`, possibly in another spelling. For example, "two" states `2`,
-    /// and "128 MiB" states `128Mi`.
+    /// Whether the text has `value`, possibly in another spelling. For example, "two" matches `2`,
+    /// and "128 MiB" matches `128Mi`.
     func states(_ value: String) -> Bool {
         guard let match = value.wholeMatch(of: /(\d+)([A-Za-z%]{0,2})/), let number = Int(match.1)
         else { return has(value) }

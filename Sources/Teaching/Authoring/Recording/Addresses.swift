@@ -3,16 +3,16 @@ import Cluster
 import Encoding
 import Simulation
 
-/// Finds the generated pod names and IP addresses in the teacher's cluster. They will differ in a
-/// learner's cluster, so a recorded lab must not contain them literally.
+/// Finds the generated pod names and IP addresses in the teacher's cluster. These values differ in
+/// a learner's cluster, so a recorded lab must not contain them literally.
 struct Addresses {
     private let pods: [Value]
     private let services: [Value]
     /// The names that can differ in a learner's output: generated pod names, and node names.
     let chosenNames: [String]
 
-    /// - Parameter writes: The changes that the latest command has made. Pods that it has deleted
-    ///   are found there.
+    /// - Parameter writes: The changes that the latest command has made. They are used to find the
+    ///   pods that the command has deleted.
     init(in cluster: Cluster, besides writes: [History.Write]) {
         pods =
             cluster.cachedObjects(called: "pods")

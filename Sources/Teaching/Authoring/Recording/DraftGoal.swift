@@ -26,7 +26,7 @@ struct DraftGoal: Equatable {
     var fallbacks: [DraftGoal] = []
     /// The object that the goal's expected name or count comes from, such as a mounted ConfigMap.
     var reference: History.Subject?
-    /// If not nil, the goal must still hold at the lab's end, unless one of the steps with these numbers has failed.
+    /// If not nil, the goal must still hold at the lab's end. The goal is waived if any of these steps has failed.
     var excusingSteps: [Int]?
 
     /// How many seconds a recorded lab waits for a `wait until` goal.
@@ -73,7 +73,7 @@ struct DraftGoal: Equatable {
         return rules + preparation + result + ["name: " + name]
     }
 
-    /// If the goal checks a count in `status`, fills in the count from `cluster`. It also replaces `%` in the name.
+    /// If the goal checks a count in `status`, copies that count from `cluster` into the rule and the name (as `%`).
     func withCount(from cluster: Cluster) -> DraftGoal {
         guard case .sets(let setting)? = state?.test, setting.keys.first == "status" else {
             return self
@@ -134,7 +134,7 @@ extension Sequence where Element: Equatable {
 }
 
 extension [DraftGoal] {
-    /// The goals without duplicates and without those that another goal implies. Tests come last.
+    /// The goals, omitting duplicates and any goal that is implied by another. Tests come last.
     var withoutRedundant: [DraftGoal] {
         var kept: [DraftGoal] = []
         for goal in self where !kept.contains(where: { $0.rule == goal.rule }) {

@@ -8,8 +8,8 @@ import Transcript
 /// Drafts goals for actions that leave no lasting change in the cluster: sending a request, reading
 /// an object, or making a change that the step later reverts.
 extension GoalDrafter {
-    /// The goals for a step that changes no object. The learner must repeat each refused request
-    /// and each `kubectl auth can-i`, or, if there are none, one of the step's last commands.
+    /// The goals for a step that changes no object. The learner must repeat each refused request and each
+    /// `kubectl auth can-i`. If there are no such commands, the learner must repeat one of the step's last commands.
     var deeds: [PlacedGoal] {
         let asked = commands.indices.compactMap { place in question(at: place).map { ($0, place) } }
         guard asked.isEmpty else { return asked }
@@ -29,7 +29,7 @@ extension GoalDrafter {
     }
 
     /// Returns the last request of the command at `place` if the API server has refused that request. Status 409 or 422
-    /// is a refusal only in the step's last command. In an earlier command, it is probably an accident.
+    /// counts as a refusal only in the step's last command, because it is probably an accident in an earlier command.
     func refusal(at place: Int) -> Effect.Request? {
         guard commands[place].hasFailed, let request = commands[place].requests.last else {
             return nil
@@ -160,7 +160,7 @@ extension GoalDrafter {
             "\(chinese) \(kind) \(name)")
     }
 
-    /// The mistakes of skipping a temporary change, such as a drain, and of not reverting that change.
+    /// The mistakes related to a temporary change, such as a drain: skipping the change, and failing to revert it.
     var detourMistakes: [Mistake] {
         let drain = did("run program=kubectl command=drain outcome=ok", "Drain the node", "排空节点")
         let isDrained = work.contains { $0.record.ownEffects.contains { $0.subcommand == "drain" } }

@@ -6,7 +6,7 @@ import Session
 import Simulation
 import Transcript
 
-/// A command with which the teacher has shown that a step works, and the possible preparations for its test.
+/// A command that the teacher ran to demonstrate a step, with alternative setups for replaying it as a test.
 struct DraftDemonstration {
     var demonstration: Demonstration
     /// Alternative lists of commands to run before the test. The second list also repeats earlier demonstrations.
@@ -15,7 +15,7 @@ struct DraftDemonstration {
     let testsWithoutOutput: Bool
 }
 
-/// Turns the commands after a step's work into tests.
+/// Creates tests from the commands that follow a step's changes.
 extension GoalDrafter {
     /// Matches the lines that kubectl and curl add to the output of a program in a pod.
     private static var noise: Regex<Substring> {
@@ -32,7 +32,7 @@ extension GoalDrafter {
     /// An output with more lines than this is not compared as a whole.
     private static let mostLines = 2
 
-    /// The earlier steps' commands that belong to a demonstration or that write no object.
+    /// The commands from earlier steps that either belong to a demonstration or write no object.
     var earlierNonWrites: [RecordedCommand] {
         earlier.flatMap { step in
             step.commands.prefix(step.workCount).filter(\.writes.isEmpty)
@@ -103,8 +103,8 @@ extension GoalDrafter {
         }.map { commands[$0].typed[0] }
     }
 
-    /// Returns the `candidates` that must run before `commands`: shell and kubectl settings,
-    /// background jobs, and commands that create a file or helper pod that `commands` mention.
+    /// Returns the `candidates` that must run before `commands`. These are shell and kubectl settings,
+    /// background jobs, and commands that create a file or helper pod mentioned in `commands`.
     func setUp(for commands: [RecordedCommand], among candidates: [RecordedCommand])
         -> [RecordedCommand]
     {
@@ -146,8 +146,8 @@ extension GoalDrafter {
 
     /// Returns the texts that the output of `command` must have on a learner's cluster.
     ///
-    /// A short output is required in full. In a long output, only words that also occur in a task or in
-    /// `preparation` are required. Those words are taken from the lines in which their share is largest.
+    /// A short output is required in full. In a long output, only words that also occur in a task or in `preparation`
+    /// are required. These words are taken only from the lines with the highest percentage of such words.
     private func shown(by command: RecordedCommand, after preparation: [RecordedCommand])
         -> [String]
     {

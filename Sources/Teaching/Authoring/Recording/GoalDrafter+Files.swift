@@ -2,8 +2,8 @@ import Encoding
 import Labs
 import Session
 
-/// Lists the mistakes in the files that a step saves on the master. Only files that the task names
-/// are checked, which leaves out files such as manifests.
+/// Lists the mistakes in the files that a step saves on the master. A file is checked only if the
+/// task names it, so files such as manifests are left out.
 extension GoalDrafter {
     func taskNames(file path: String) -> Bool {
         path.parts(between: "/").last.map(task.hasPart) == true

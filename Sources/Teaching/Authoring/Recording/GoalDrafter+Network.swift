@@ -43,8 +43,8 @@ extension GoalDrafter {
         )
     }
 
-    /// Returns the connection goals in `goals`, with each workload replaced by a hypothetical pod with
-    /// the teacher's labels. A correct policy meets them even if the learner's workload lacks a label.
+    /// Returns the connection goals in `goals`, with each workload replaced by a hypothetical pod that has
+    /// the teacher's labels. A correct policy meets these goals even if the learner's workload lacks a label.
     func connectionSubstitutes(for goals: [DraftGoal]) -> [DraftGoal] {
         func replaced(_ peer: Connections.Peer) -> Connections.Peer {
             guard

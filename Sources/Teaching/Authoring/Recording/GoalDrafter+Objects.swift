@@ -5,7 +5,7 @@ import Labs
 import Session
 import Simulation
 
-/// Drafts the obvious goals for the objects that a step creates, changes or deletes, and lists the mistakes in them.
+/// Drafts the obvious goals, and lists possible mistakes, for the objects that a step creates, changes or deletes.
 extension GoalDrafter {
     /// The roles, bindings and network policies that the step has written. Goals check what these
     /// objects allow, and not their fields.
@@ -14,8 +14,8 @@ extension GoalDrafter {
             + histories.map { $0[0].subject }.filter { $0.kind == "NetworkPolicy" }
     }
 
-    /// The step's writes to the objects that get goals of their own. An object whose name the teacher
-    /// never typed has come from a chart or a download, and gets goals only if it has pods.
+    /// The step's writes, grouped by object, for each object that gets its own goals. A new object whose name the
+    /// teacher never typed must come from a chart or a download. Such an object gets goals only if it has pods.
     private var ownHistories: [[History.Write]] {
         let judgedByEffect = judgedByEffect
         return histories.filter { writes in
@@ -106,7 +106,7 @@ extension GoalDrafter {
         }
     }
 
-    /// Returns the test that a rollout takes no more pods down than the teacher's strategy allows.
+    /// Returns a test that limits how many pods a rollout may stop. The limit comes from the teacher's strategy.
     private func rolloutTest(of subject: History.Subject, _ deployment: Value) -> DraftGoal {
         let replicas = deployment["spec"]["replicas"].int ?? 1
         let limit = deployment["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"]
@@ -131,8 +131,8 @@ extension GoalDrafter {
                     writes, sent: sent, typed: typed, task: task, written: written, in: cluster,
                     texts)?
                 .all ?? []
-            // If the task states none of an update's values, assume that the learner must discover
-            // them, and require them all.
+            // If the task states none of the updated values, assume that the learner must discover
+            // them. Require all of the values.
             if writes[0].old != nil, !mistakes.contains(where: { $0.mention == .value }) {
                 for index in mistakes.indices { mistakes[index].mention = .value }
             }
@@ -150,7 +150,7 @@ extension GoalDrafter {
         return skipping(DraftGoal(rule: .state(write.subject.state(.sets(setting))), name: name))
     }
 
-    /// If `writes` roll a Deployment out, returns the mistake of deleting it and creating it again.
+    /// If `writes` start a Deployment's rollout, returns the mistake of deleting and recreating the Deployment instead.
     private func recreation(_ writes: [History.Write]) -> [Mistake] {
         let subject = writes[0].subject
         guard subject.kind == "Deployment", let before = writes[0].old as? Value,

@@ -59,8 +59,8 @@ extension GoalDrafter {
         return granted + grants.compactMap(exclusionGoal) + withdrawn
     }
 
-    /// Returns the goal that nobody else gains the permissions of `grant`, for example through a
-    /// binding to the group `system:authenticated`.
+    /// Returns a goal that forbids giving anyone else the permissions of `grant`, for example
+    /// through a binding to the group `system:authenticated`.
     ///
     /// The goal tests a made-up service account, which belongs to the same automatic groups as the grantee.
     private func exclusionGoal(of grant: RoleGrant) -> DraftGoal? {
@@ -79,8 +79,8 @@ extension GoalDrafter {
                 "nobody else gets the rights of \(holder.name)", "其他人不会得到 \(holder.name) 的权限"))
     }
 
-    /// Returns a script that prints a sentence if a binding names `holder` and an unexpected subject.
-    /// A subject is expected if the teacher has bound it to the same role, or together with `holder`.
+    /// Returns a script that prints a sentence if a binding names both `holder` and an unexpected subject. A subject is
+    /// expected if the teacher has bound that subject to the same role, or in the same binding as `holder`.
     private func extraSubjectScript(for holder: RoleGrant.Holder, in grant: RoleGrant) -> String {
         let known = allGrants.filter { $0.role == grant.role || $0.holders.contains(holder) }
             .flatMap(\.holders).map(\.name).distinct
@@ -113,8 +113,8 @@ extension GoalDrafter {
         }
     }
 
-    /// Returns the goal that `holder` has `right`. The goal uses a `wait` rule, which is kept even if it held
-    /// before the step. As a result, a step that only removes one verb still requires the other verbs.
+    /// Returns a goal that requires `holder` to have `right`. The goal uses a `wait` rule, which is kept even if it
+    /// held before the step. As a result, a step that only removes one verb still requires the other verbs.
     private func allowance(of right: Right, for holder: RoleGrant.Holder, in grant: RoleGrant)
         -> DraftGoal
     {
@@ -158,16 +158,16 @@ extension GoalDrafter {
             .filter { Permission.isRequest($0, on: resource) }
     }
 
-    /// Returns the goals that the user or group `holder` has no more permissions than on the
-    /// teacher's cluster.
+    /// Returns goals that limit the user or group `holder` to the permissions that `holder` has on
+    /// the teacher's cluster.
     private func limits(of grant: RoleGrant, for holder: RoleGrant.Holder) -> [DraftGoal] {
         let own = allGrants.filter { $0.holders.contains(holder) }
         func denial(_ right: Right, in namespace: String) -> DraftGoal {
             goal(that: holder, may: false, right, in: namespace, as: { .keep($0) })
         }
         guard !own.contains(where: \.isBuiltIn) else {
-            // Forbid each sample permission that this role lacks. If another binding grants it on
-            // the teacher's cluster, `LabRecorder` drops that goal later.
+            // Forbid each sample permission that this role lacks. If another binding grants that
+            // permission on the teacher's cluster, `LabRecorder` drops that goal later.
             let lacking = Self.samples.filter { !grant.allows($0.verbs[0], on: $0.resource) }
             let elsewhere = grant.namespace.isEmpty ? [] : [denial(Self.samples[0], in: "")]
             return lacking.map { denial($0, in: grant.namespace) } + elsewhere
@@ -199,8 +199,8 @@ extension GoalDrafter {
 
     // MARK: - Asking the server
 
-    /// Returns the goal that `holder` may, or may not, use each verb of `right`. The goal asks
-    /// `kubectl auth can-i`.
+    /// Returns a goal that requires each verb of `right` to be allowed, or denied, for `holder`.
+    /// The goal asks `kubectl auth can-i`.
     private func goal(
         that holder: RoleGrant.Holder, may isAllowed: Bool, _ right: Right, in namespace: String,
         as rule: (StateCondition) -> DraftGoal.Rule

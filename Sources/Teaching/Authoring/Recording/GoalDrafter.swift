@@ -55,8 +55,8 @@ struct GoalDrafter {
         written = (earlier.flatMap(\.subjects) + histories.map { $0[0].subject }).distinct
     }
 
-    /// The pods and Jobs that the step creates only for a demonstration. An object qualifies if it sends a request at
-    /// once, if it is deleted again, or if the teacher creates it after other work and the task does not mention it.
+    /// The pods and Jobs that the step creates only for a demonstration. An object qualifies if it sends a request
+    /// immediately, if it is deleted again, or if it is created after other changes and the task does not mention it.
     private var newHelpers: [History.Subject] {
         let writes = commands.flatMap(\.writes)
         return writes.indices.filter { place in
@@ -79,8 +79,8 @@ struct GoalDrafter {
         }.map { writes[$0].subject }
     }
 
-    /// Whether the command at `place` makes a lasting change to an object. Deleting a pod that its
-    /// controller replaces does not count. Neither does a `rollout restart` during a demonstration.
+    /// Whether the command at `place` makes a lasting change to an object. False for deleting a pod
+    /// that a controller then replaces, and for a `rollout restart` during a demonstration.
     private func isWork(_ place: Int) -> Bool {
         let command = commands[place]
         if command.isRestart {
@@ -91,7 +91,7 @@ struct GoalDrafter {
             && command.writes.contains { !helpers.contains($0.subject) && !$0.isReplacement }
     }
 
-    /// The writes of the work, grouped by object. No group is empty.
+    /// The writes made by the first `workCount` commands, grouped by object. No group is empty.
     var histories: [[History.Write]] {
         work.flatMap(\.writes).filter { !helpers.contains($0.subject) && !$0.isReplacement }
             .byObject
@@ -122,7 +122,7 @@ struct GoalDrafter {
             }
         } else {
             let deeds = deeds
-            // Deleting a pod that its controller replaces is not a lasting change either.
+            // Deleting a pod is not a lasting change if the pod's controller replaces the pod.
             let deletions = commands.flatMap { command in
                 command.writes.filter(\.isReplacement).map { changeGoal($0, command.addresses) }
             }

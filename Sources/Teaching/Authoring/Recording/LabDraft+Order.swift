@@ -4,9 +4,9 @@ import Labs
 import Session
 import Simulation
 
-/// Finds out how recorded steps affect each other, so that a mistake costs only its own step.
+/// Finds out how recorded steps affect each other, so that a mistake in one step does not cost points in other steps.
 extension LabDraft {
-    /// Returns the numbers of the earlier steps whose objects the step at `index` uses, directly or through other steps.
+    /// Returns the numbers of the earlier steps that supply objects to the step at `index`, directly or indirectly.
     func dependencies(ofStepAt index: Int) -> [Int] {
         var used = Set(stepsUsed(byStepAt: index))
         for earlier in (0..<index).reversed() where used.contains(earlier) {
@@ -33,7 +33,7 @@ extension LabDraft {
         }
     }
 
-    /// Returns the numbers of the steps in which a mistake can break `goal`, a goal of the step at `index`.
+    /// Returns the numbers of the steps whose mistakes could break `goal`. `index` is the index of the goal's step.
     func steps(excusing goal: DraftGoal, ofStepAt index: Int) -> [Int] {
         guard let state = goal.state, state.test != .exists else { return [] }
         let later = steps[(index + 1)...].filter { step in
@@ -113,8 +113,8 @@ extension DraftGoal {
         if case .connections? = state?.test { true } else { false }
     }
 
-    /// If this goal limits a user's permissions, returns a copy that also allows what `others`
-    /// allow the same user. Any other goal is returned unchanged.
+    /// If this goal limits a user's permissions, returns a copy that also allows whatever the goals
+    /// in `others` allow for that user. Any other goal is returned unchanged.
     fileprivate func permitting(rightsOf others: [DraftGoal]) -> DraftGoal {
         guard let state, case .mayOnly(var permissions) = state.test else { return self }
         for other in others.compactMap(\.state)

@@ -16,7 +16,7 @@ struct LabDraft {
         var commands: [RecordedCommand] = []
         /// The number of leading `commands` that make the step's changes (the work). The rest are the demonstration.
         var workCount = 0
-        /// The objects that the work writes.
+        /// The objects that the first `workCount` commands write.
         var subjects: [History.Subject] = []
         /// The pods and Jobs that this step and the earlier steps start only for a demonstration.
         var helpers: [History.Subject] = []

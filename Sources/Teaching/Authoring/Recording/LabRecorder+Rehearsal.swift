@@ -3,9 +3,9 @@ import Labs
 import Session
 import Simulation
 
-/// Types the teacher's solution on new clusters, to find out which goals hold when.
+/// Types the teacher's solution on new clusters, to find out at which points each goal holds.
 extension LabRecorder {
-    /// The simulated time that the cluster gets after each step's solution.
+    /// How long the cluster runs after each step's solution, in simulated time.
     private static let pause = Duration.seconds(30)
 
     /// Types the solution of `step`, and lets the cluster react.
@@ -20,7 +20,7 @@ extension LabRecorder {
 
     // MARK: - The tests
 
-    /// Gives each step the tests of its demonstration, and removes the goals that its solution does not reach.
+    /// Adds tests to each step from its demonstration, and removes the goals that the step's solution does not reach.
     func calibrate(_ draft: inout LabDraft, seed: UInt64) throws(LabError) {
         let console = try console(seed)
         defer { console.session.shutDown() }
@@ -49,9 +49,9 @@ extension LabRecorder {
         }
     }
 
-    /// Runs a demonstration on copies of the cluster, and returns a test that requires the words
-    /// that all runs print. Returns nil if there is nothing to test, or if no run has the same
-    /// outcome (success or failure) as the teacher's run.
+    /// Runs a demonstration on copies of the cluster, and returns a test that requires only the
+    /// words that every run prints. Returns nil if there is nothing to test, or if no run succeeds
+    /// or fails in the same way as the teacher's run.
     private func test(for draft: DraftDemonstration, on console: SessionConsole) -> DraftGoal? {
         let original = draft.demonstration
         let blank = StateCondition(test: .gives(original))
@@ -125,15 +125,15 @@ extension LabRecorder {
             solve(step, on: console)
             return !step.goals.filter(\.isTest).allSatisfy(console.holds)
         }
-        // A step without goals later borrows another step's test, so one failing test can cost two steps.
+        // A step that has no goals will borrow another step's test, so one failing test can fail two steps.
         let mayCostMore = broken > 1 || later[..<last].contains(where: \.goals.isEmpty)
         return broken == 0 ? .passes : mayCostMore ? .breaksLaterSteps : .caughtLater
     }
 
     // MARK: - The order of the steps
 
-    /// Decides which goals must still hold at the lab's end. If all goals of a step hold before the step, its
-    /// `deeds` are added. A goal that holds before its step is removed, unless it is a `sets` goal.
+    /// Decides which goals must still hold at the lab's end. If all goals of a step already hold before the step
+    /// begins, adds the step's `deeds`. Removes each goal that holds before its step, except for `sets` goals.
     func settleOrder(of draft: inout LabDraft, seed: UInt64) throws(LabError) {
         let console = try console(seed)
         defer { console.session.shutDown() }

@@ -157,11 +157,11 @@ package struct LabRecorder {
 
     // MARK: - Trying the goals to show or do something
 
-    /// The simulated time before each command of the solution.
+    /// The simulated pause before each command of the solution.
     private static let typingPause = Duration.seconds(10)
 
-    /// Plays the lab with another seed, and checks the goals to show or do something. Each such
-    /// goal that the solution misses is replaced by its fallback, or removed.
+    /// Plays the lab with another seed, and checks the goals that require showing or doing something. If the
+    /// solution misses such a goal, the goal is replaced by its fallback, or removed.
     ///
     /// - Returns: Whether the solution has missed any such goal.
     private func dropFalseFacts(of draft: inout LabDraft, name: String) throws(LabError) -> Bool {

@@ -77,7 +77,7 @@ struct LessonWriter {
             lines.append("lasts: " + (excusing.isEmpty ? "yes" : "unless " + excusing))
         }
         let dependencies = list(draft.dependencies(ofStepAt: index))
-        // Omit `depends:` if no other goal is left to check. The step would otherwise pass without any work.
+        // Write `depends:` only if the step has a goal besides its tests. Otherwise it could pass without any work.
         let hasOtherGoals =
             step.goals.contains { goal in
                 if case .keep = goal.rule { false } else { !goal.isTest }

@@ -12,8 +12,8 @@ package protocol MistakeReviewer {
 
 /// Asks the teacher about each step's mistakes, and adds goals for each rejected mistake.
 ///
-/// A mistake gets a question of its own if the task mentions what it changes, or if it breaks later
-/// steps. The others are allowed, unless the teacher picks them from one list.
+/// A mistake gets its own question if it changes something that the task mentions, or if it breaks later
+/// steps. All other mistakes appear in one list, and are allowed unless the teacher selects them.
 struct MistakeReview {
     let teacher: any MistakeReviewer
     let texts: Texts

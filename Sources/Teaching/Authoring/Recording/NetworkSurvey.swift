@@ -48,7 +48,7 @@ struct NetworkSurvey {
         var peers: [Connections.Peer]
         let ports: [Connections.Port]
         let areAllowed: Bool
-        /// Whether the group lists blocked ports between peers that may connect on other ports.
+        /// True if these peers may connect on some ports, and this group lists their blocked ports.
         let isAboutOtherPorts: Bool
 
         var connections: Connections {
@@ -152,8 +152,8 @@ struct NetworkSurvey {
             observe(.egress, $0, on: ports)
         }
         observations += outgoing
-        // Require that DNS works if it does for the teacher. Require that it is blocked only if all
-        // egress is blocked, because a learner may reasonably allow DNS.
+        // If DNS works on the teacher's cluster, require DNS to work. A learner may reasonably
+        // allow DNS, so require it to be blocked only if all egress is blocked.
         let dns = observe(.egress, PolicyPeers.dns, on: [Self.dnsPort].compactMap(\.self))
         if dns.blocked.isEmpty || outgoing.allSatisfy(\.allowed.isEmpty) {
             observations.append(dns)
@@ -173,8 +173,8 @@ struct NetworkSurvey {
 
     // MARK: - Goals
 
-    /// The test results, merged into as few groups as possible. Results with the same pod and
-    /// outcome are merged first, and then groups whose pods have the same peers.
+    /// The test results, merged into as few groups as possible. First, results with the same pod
+    /// and outcome are merged. Then groups are merged if their pods have the same peers.
     private var groups: [Group] {
         var bySubject: [Group] = []
         for group in observations.flatMap(\.groups) {

@@ -5,8 +5,8 @@ import Session
 /// Chooses the pods and addresses with which a recorded lab tests the learner's network policies.
 /// They are chosen so that common mistakes make a test fail.
 ///
-/// For "`db` accepts `app=api`", these are the workloads that exist in the lab, and some pods that
-/// do not exist:
+/// For example, a policy that lets `app=api` connect to `db` is tested with the lab's workloads and
+/// with these hypothetical pods:
 ///
 /// | pod | the mistake that it reveals |
 /// | --- | --- |
@@ -107,8 +107,8 @@ struct PolicyPeers {
         }
     }
 
-    /// Returns a hypothetical pod with `labels`. In an unrelated namespace, the pod is a copy of the workload
-    /// with those labels, if there is one. The test then uses the labels that the learner gave that workload.
+    /// Returns a hypothetical pod with `labels`. If `home` is an unrelated namespace and a workload has those labels,
+    /// the pod is a copy of that workload. The test then uses the labels that the learner gave the workload.
     private func pod(_ labels: [String: String], in home: Connections.Home) -> Connections.Peer {
         guard home == .newNamespace(labels: [:]), !labels.isEmpty,
             case .workload(let original)? =
@@ -130,8 +130,7 @@ struct PolicyPeers {
     }
 
     /// Returns the namespaces to test for `selector`, one for each combination of the label values
-    /// that it names. An existing namespace is used if it has these labels, and otherwise a
-    /// hypothetical one.
+    /// that it names. If no existing namespace has these labels, a hypothetical namespace is used.
     private func homes(matching selector: LabelSelector) -> [Connections.Home] {
         Self.samples(of: selector).map { labels in
             if let name = labels[Self.nameLabel] { return .namespace(name) }

@@ -82,7 +82,7 @@ struct RecordedCommand {
     /// Whether the command has acted as a user other than the administrator.
     var isOfOtherUser: Bool { requests.contains { $0.user != "kubernetes-admin" } }
 
-    /// The command's requests to the API server that name a resource.
+    /// The command's API requests, omitting those that name no resource.
     var requests: [Effect.Request] {
         record.ownEffects.compactMap {
             guard case .request(let request) = $0.action, !request.resource.isEmpty else {
@@ -92,8 +92,8 @@ struct RecordedCommand {
         }
     }
 
-    /// The command's HTTP requests, or else its connections, or else its DNS lookups. Traffic to the API
-    /// server or etcd is left out, and so is a pod's connection to itself, as from a database client.
+    /// The command's HTTP requests. If there are none, this falls back to its connections, and then to its DNS lookups.
+    /// Omits traffic to the API server or etcd, and connections within one pod, such as from a database client.
     var exchanges: [Effect] {
         func rank(_ effect: Effect) -> Int? {
             switch effect.action {
@@ -149,15 +149,15 @@ extension History.Write {
             && (old as? Value)["metadata"]["ownerReferences"] != nil
     }
 
-    /// For an update, the first field that it sets.
+    /// If this write is an update, the first field that the update sets.
     var changedField: ObjectField? {
         ObjectField.writable(in: stored).first {
             old != nil && $0.links.value(in: old as? Value) != $0.value
         }
     }
 
-    /// For an update, a `did change` condition on one field that the update sets or removes, such
-    /// as `sets=spec.replicas=3`.
+    /// If this write is an update, a `did change` condition for one field that the update sets or
+    /// removes. An example is `sets=spec.replicas=3`.
     var change: String? {
         let changed = changedField
         let removed = ObjectField.writable(in: old as? Value).first {

@@ -9,7 +9,7 @@ import Phrases
 /// Two days late. [Kubarium: Step 2 (-6): The solution was used.] Come and see me.
 /// [Kubarium, Lab 1: Step 2 (-6): The solution was used.] [Kubarium, Lab 2: Step 1 (-3): ...]
 /// ```
-/// Each lost step has a line of its own. The second cell is shared by several assignments, so each bracket names its *subject*.
+/// Each lost step gets its own line. If assignments share a cell (second example), each bracket names its *subject*.
 ///
 /// - Invariant: Brackets within a reason are balanced, so a learner's text cannot close the enclosing bracket.
 struct FeedbackCell {
@@ -18,7 +18,7 @@ struct FeedbackCell {
         let isReasons: Bool
     }
 
-    /// Selects which reasons are replaced among those that name no subject.
+    /// Selects which of the old reasons without a subject are replaced.
     enum Unnamed {
         case all
         /// The reasons that begin with the name of one of these labs.
@@ -69,7 +69,7 @@ struct FeedbackCell {
         return losses.compactMap { Int($0.1) }.reduce(0, +)
     }
 
-    /// Replaces the earlier reasons about `subject`, and those that `unnamed` selects, with `reasons`.
+    /// Replaces some old reasons with `reasons`: those about `subject`, and those that `unnamed` selects.
     mutating func replace(with reasons: [String], about subject: String?, unnamed: Unnamed) {
         let joined = reasons.joined(separator: "\n")
         let text = isHTML ? joined.replacing("&", with: "&amp;") : joined
@@ -113,7 +113,7 @@ struct FeedbackCell {
             ? text : text.replacing("[", with: "(").replacing("]", with: ")")
     }
 
-    /// Returns the index after the bracket that closes the one at the start of `text`.
+    /// Returns the index after the closing bracket that matches the opening bracket at the start of `text`.
     private static func end(ofBracket text: Substring) -> String.Index? {
         var depth = 0
         for index in text.indices {

@@ -10,17 +10,17 @@ import Labs
 /// Lab 1, Lab 2, Feedback                              the assignments share one
 /// ```
 struct MarkColumns {
-    /// The column that receives the total. If nil, each lab gets a column, and so does the total.
+    /// The column that receives the total. If nil, a column is used for each lab, and another for the total.
     let mark: Int?
     /// The column that lists the maximum of `mark` in each row.
     let maximum: Int?
     let feedback: Int?
     /// Whether `feedback` may also hold the reasons for the marks of other assignments.
     let sharesFeedback: Bool
-    /// Messages that tell the teacher about unused columns for a maximum or for feedback.
+    /// Messages that tell the teacher which maximum or feedback columns were not used.
     let notes: [String]
 
-    /// The headings by which the grade column is recognized in a table that is not from Moodle.
+    /// The headings that identify the grade column in a table that is not from Moodle.
     private static let gradeHeadings = ["grade", "bewertung", "calificación", "成绩"]
     /// A column whose heading contains one of these words is for feedback.
     private static let feedbackWords = [
@@ -31,7 +31,7 @@ struct MarkColumns {
         gradeHeadings + ["comment", "comments", "for", "on", "mark", "points", "score", "total"])
 
     /// - Parameter column: The heading of the column for the total, as the teacher has given it.
-    /// - Throws: If `column` does not name one column, or several columns could take the feedback.
+    /// - Throws: If `column` does not match exactly one column, or if the feedback column is ambiguous.
     init(_ heading: CSVTable.Row, column: String?, isFromCanvas: Bool, _ texts: Texts)
         throws(Roster.Failure)
     {
@@ -87,8 +87,8 @@ struct MarkColumns {
         sharesFeedback = exact.isEmpty && !own.isEmpty && !isRepeated
     }
 
-    /// Returns the columns with the heading `name`. If there are none, returns those in which
-    /// Canvas has appended the assignment's number to `name`, as in `Lab 3 (4711)`.
+    /// Returns the columns with the heading `name`. If there are none, returns the columns whose
+    /// heading is `name` followed by Canvas's assignment number, as in `Lab 3 (4711)`.
     static func columns(called name: String, among titles: [String]) -> [Int] {
         let name = name.lowercased()
         let words = titles.map { $0.lowercased() }
@@ -96,7 +96,7 @@ struct MarkColumns {
         return exact.isEmpty ? words.indices.filter { words[$0].hasPrefix(name + " (") } : exact
     }
 
-    /// Returns the heading that equals `title` with its number replaced by the number of `lab`. For
+    /// Replaces the number in `title` with the number of `lab`, and returns the heading that matches. For
     /// example, `Lab 3` and lab 21 give `Lab 21`. Returns nil if `title` already has that number.
     static func heading(ofLab lab: String, like title: String, among titles: [String]) -> String? {
         let numbered: String = lab.splitOnce(".")?.1 ?? lab

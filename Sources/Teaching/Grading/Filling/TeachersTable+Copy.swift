@@ -20,7 +20,7 @@ extension TeachersTable {
         let index: Int
         /// The lab whose points the column receives, or nil if the column receives the total of all labs.
         let lab: Gradebook.Column?
-        /// The column's name in the feedback. Nil if the feedback cell belongs only to this column.
+        /// The name that feedback uses for this column. Nil if this column has a feedback cell to itself.
         let subject: String?
     }
 
@@ -35,7 +35,7 @@ extension TeachersTable {
         var isMarked = false
     }
 
-    /// A function that divides feedback without brackets into the teacher's words and Kubarium's reasons.
+    /// A function that splits unbracketed feedback into the teacher's words and Kubarium's reasons.
     package typealias FeedbackSplitter = (String) -> [(text: String, isReason: Bool)]
 
     /// Returns a copy of the table with the points and feedback from `book` filled in, and notes
@@ -116,7 +116,7 @@ extension TeachersTable {
     /// Matches the heading of an exam's column, with or without the number that Canvas appends.
     private static var examTitle: Regex<Substring> { #/exam-[0-9a-f]+(?: \([0-9]+\))?/# }
 
-    /// The name by which a shared feedback column refers to the column for the total.
+    /// The heading of the total's column, which labels the feedback. Nil unless assignments share the feedback column.
     private var subject: String? { columns.sharesFeedback ? columns.mark.map { heading[$0] } : nil }
 
     /// Returns the table's rows with the columns of `layout`.
@@ -131,7 +131,7 @@ extension TeachersTable {
         for destination in layout.destinations where pointsRow[destination.index].isEmpty {
             rows[pointsRow.line - 1][destination.index] = String(destination.lab?.of ?? 0)
         }
-        // Tell Canvas not to import the total, or it would count each lab twice.
+        // Tell Canvas not to import the total. Otherwise Canvas would count each lab twice.
         rows[pointsRow.line - 1][sum] = Self.readOnly
         return rows
     }
@@ -189,7 +189,7 @@ extension TeachersTable {
         let earlier = entry.cells[index]
         let hadMark = !Self.isBlank(earlier)
         let reasons = destination.lab.map { result.reasons[$0.lab] ?? [] } ?? result.feedback
-        // In a shared cell, reasons that name no assignment may explain another mark of the row.
+        // In a shared cell, reasons without an assignment's name may belong to another mark in this row.
         let isOwn = destination.subject == nil || entry.earlierMarks.isSubset(of: [index])
         let labs = destination.lab.map { [$0.lab] } ?? result.points.keys.sorted()
         var feedback = entry.feedback
@@ -200,7 +200,7 @@ extension TeachersTable {
                 texts.keptCell(of: result.learner, layout.titles[index], earlier, despite: mark))
             // If the teacher has raised the mark, the old reasons may describe an earlier, worse hand-in.
             let hasAllLabs = destination.lab != nil || result.points.values.allSatisfy { $0 != nil }
-            // Skip a mark of 0, whose reason may reject the whole file without listing deductions.
+            // If the new mark is 0, keep the old reasons. The new reason may reject the file and list no deductions.
             if hasAllLabs, Self.number(mark) != 0, feedback.lostPoints < entry.feedback.lostPoints {
                 entry.feedback = feedback
             }
@@ -249,9 +249,9 @@ extension TeachersTable {
     /// Formats a mark with up to two decimals, and with a decimal comma if the table uses one.
     private func cell(_ mark: Double, in column: Int) -> String {
         let hundredths = Int((mark * 100).rounded())
-        // Write a decimal comma if the maximum has one, or if the maximum has no decimal point and
-        // the cells are separated by semicolons. Spreadsheets use semicolons in countries that use
-        // a decimal comma.
+        // Write a decimal comma if the maximum has one. Also write one if semicolons separate the
+        // cells and the maximum has no decimal point. Spreadsheets use semicolons in countries that
+        // use a decimal comma.
         let maximum = maximum(of: column) ?? ""
         let usesComma =
             maximum.contains(",") || roster.table.separator == ";" && !maximum.contains(".")

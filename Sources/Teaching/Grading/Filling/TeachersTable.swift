@@ -6,7 +6,7 @@ package import Labs
 ///
 /// **Invariants**
 /// 1. Only cells for points and feedback change.
-/// 2. A row gets no points if its learner has no valid hand-in, or has one that awaits the teacher's decision.
+/// 2. A row gets no points if its learner has no valid hand-in, or if a hand-in awaits the teacher's decision.
 /// 3. A mark is never lowered, and a text such as Canvas's `EX` for an excused learner is not overwritten.
 /// 4. A new mark gets new reasons. If the old mark is kept, its reasons are replaced only for a better file.
 package struct TeachersTable {
@@ -82,9 +82,9 @@ package struct TeachersTable {
         return (pointsRow.map { [$0[column]] } ?? listed).first { !$0.isEmpty }
     }
 
-    /// Whether the Moodle assignment is graded with words, such as "pass" and "fail", instead of
-    /// points. In place of the maximum, the worksheet then lists these words. They are separated by
-    /// line breaks, or by three spaces, which replace a line break in Moodle's download.
+    /// Whether the Moodle assignment is graded with words, such as "pass" and "fail", instead of points. The
+    /// worksheet then lists these words in place of the maximum. The words are separated by line breaks, or
+    /// by three spaces, because Moodle's download turns a line break into three spaces.
     private var isGradedByScale: Bool {
         guard let mark = columns.mark, moodleWords?.grade == heading[mark].lowercased(),
             columns.maximum == nil, columns.feedback != mark + 1,

@@ -12,8 +12,8 @@ enum Doubt: Hashable, Sendable {
     case incompleteText(String)
     /// Each learner should use a personal seed, but the proof has the lab's default seed.
     case labSeed
-    /// Each learner should use a personal seed, but the proof has neither this learner's seed nor
-    /// the lab's default seed.
+    /// Each learner should use a personal seed, but the proof's seed is not this learner's seed. It
+    /// is not the lab's default seed either.
     case otherSeed
     /// The proof does not have the lab's default seed, and the teacher has not said which personal
     /// seed to expect.
@@ -22,11 +22,11 @@ enum Doubt: Hashable, Sendable {
     case sharedSeed([String])
     /// The proof contains the name of another learner. The value is that name.
     case otherName(String)
-    /// The file name combines this learner's Moodle number with a different name, perhaps a
-    /// group's. The value is that name.
+    /// The file name has this learner's Moodle number but a different name, perhaps the name of a
+    /// group. The associated value is that name.
     case otherUploader(String)
     case fitsNobody
-    /// The platform hides the learner's name, and the class list does not have the file's number.
+    /// The platform hides the learner's name, and the user number in the file's name is not on the class list.
     case anonymous
     case fitsSeveral([String])
     /// Several people with the same name have uploaded files, but the class list has only one

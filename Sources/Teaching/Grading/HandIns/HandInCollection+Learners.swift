@@ -54,8 +54,8 @@ extension HandInCollection {
         }
     }
 
-    /// Names each hand-in's learner when there is no class list. A name from Moodle, Canvas or the
-    /// class server comes first, then the name inside the proof, and then the file's name.
+    /// Sets each hand-in's learner when there is no class list. Prefers a name from Moodle, Canvas
+    /// or the class server, then the name inside the proof, and then the file's name.
     private mutating func assignWithoutRoster(_ texts: Texts) {
         // Collect the learners' names. Skip a file if the name inside its proof contradicts its
         // file name.
@@ -76,7 +76,7 @@ extension HandInCollection {
         }
     }
 
-    /// Withdraws files from a learner if two people with that learner's name have uploaded them.
+    /// Unassigns a learner's files if two different people with that learner's name have uploaded them.
     ///
     /// A file stays with the learner if its Moodle or Canvas number is one of the learner's ids.
     private mutating func unassignNamesakes(of roster: Roster) {
@@ -97,8 +97,8 @@ extension HandInCollection {
         }
     }
 
-    /// Returns the distinct Moodle or Canvas user numbers in `handIns`. A number is left out if it
-    /// is the only one from its platform.
+    /// Returns the distinct Moodle or Canvas user numbers in `handIns`. If a platform contributes
+    /// only one number, that number is left out.
     private static func uploaders(of handIns: [ReceivedHandIn]) -> Set<Upload.Number> {
         let all = Set(handIns.compactMap(\.upload?.number))
         return all.filter { one in all.contains { $0 != one && $0.platform == one.platform } }
@@ -106,7 +106,7 @@ extension HandInCollection {
 }
 
 extension ReceivedHandIn {
-    /// Whether `name` may be a spelling of the hand-in's learner.
+    /// Whether `name` may be another way to write the name of the hand-in's learner.
     func mayBeCalled(_ name: String) -> Bool {
         ([learner] + spellings).contains { LearnerName.mayBeSame($0, name) }
     }
@@ -121,9 +121,9 @@ extension ReceivedHandIn {
             if upload == nil, learners.contains(withoutCounter) { learner = withoutCounter }
             return
         }
-        // Prefer the name in the proof if the file's name has only a user number, another spelling
-        // of that name, or a part of that name. Canvas drops a Chinese name from the file's name,
-        // so that only the user number remains.
+        // Prefer the name in the proof if the file's name contains only a user number, or if it
+        // contains a variant or a part of the name in the proof. Canvas drops a Chinese name from
+        // the file's name, so that only the user number remains.
         let hasOnlyNumber = learner == upload?.number?.digits
         let isSpelling =
             LearnerName.isSame(name, withoutCounter) || LearnerName.isSame(name, learner)
@@ -169,8 +169,8 @@ extension ReceivedHandIn {
         }
     }
 
-    /// Records that the hand-in's learner is unknown. If `learner` is a name on the class list, a
-    /// suffix is appended to the name, so that the points cannot go to that learner.
+    /// Records that the hand-in's learner is unknown. If `learner` matches a name on the class
+    /// list, appends a suffix to `learner`, so that the listed person does not get the points.
     fileprivate mutating func leaveUnassigned(
         _ doubt: Doubt, candidates: [String], _ roster: Roster
     ) {

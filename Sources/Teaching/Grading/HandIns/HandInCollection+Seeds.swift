@@ -13,8 +13,8 @@ extension HandInCollection {
     ///
     /// - Parameter word: The class word. Together with a learner's name, it determines that
     ///   learner's seed.
-    /// - Throws: If `word` fits no proof, and some proof lacks its lab's default seed; or if `word`
-    ///   is nil and at least half of the proofs have an unknown seed.
+    /// - Throws: If some proof has a non-default seed, but `word` matches no proof. Also throws if
+    ///   `word` is nil and at least half of the proofs have an unknown seed.
     package mutating func checkSeeds(
         word: LearnerSeed?, roster: Roster?, labs: [Lab], _ texts: Texts
     )
@@ -25,9 +25,9 @@ extension HandInCollection {
         var ownSeeds: [Int: UInt64] = [:]
         for index in all.indices {
             guard let lab = labs.first(where: { $0.name == all[index].lab }) else { continue }
-            // Skip labs with a fixed seed, except exams whose seeds come from the class word. Exams
-            // that a class server has collected are skipped too, because the server derives their
-            // seeds from another secret.
+            // Skip labs with a fixed seed, but do check an exam whose seeds come from the class
+            // word. Also skip an exam that a class server has collected, because the server derives
+            // its seeds from another secret.
             let isExamOfWord = lab.isExam && word != nil && !isOfClass
             guard !lab.hasFixedSeed || isExamOfWord else { continue }
             let handIn = all[index]
@@ -79,8 +79,8 @@ extension HandInCollection {
         for indices in Dictionary(grouping: undoubted, by: { seeds[$0] }).values {
             let learners = Set(indices.map { all[$0].learner })
             guard learners.count > 1 else { continue }
-            // If the proofs contain different names, doubt all of them, because a name is easy to
-            // edit.
+            // If the proofs contain different names, mark all the proofs as doubtful, because a
+            // name is easy to edit.
             let names = Set(indices.compactMap { all[$0].label.learner.map(LearnerName.key) })
             for index in indices where names.count > 1 || !all[index].hasWholeNameInProof {
                 let others = learners.subtracting([all[index].learner]).sorted()

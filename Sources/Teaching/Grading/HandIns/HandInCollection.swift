@@ -19,7 +19,7 @@ package struct HandInCollection {
     /// of one learner.
     let isOfClass: Bool
 
-    /// The labs and exams that the teacher has named with `--lab`. If there are none, all labs count.
+    /// The labs and exams that the teacher has named with `--lab`. If there are none, all labs are graded.
     package struct Choice {
         package var labs: [Lab] = []
         /// The names of the selected exams, such as `exam-51c0`.
@@ -68,8 +68,8 @@ package struct HandInCollection {
                 byText.append(finder.withLabs(handIn, at: path))
             }
         }
-        // One copied terminal text may show several labs. Keep only the labs that other files
-        // belong to. If there is no such lab, keep them all.
+        // One copied terminal text may show several labs. Keep only the labs for which other files
+        // were handed in. If there is no such lab, keep all labs of the text.
         let due = Set(byText.filter { $0.count == 1 }.compactMap { $0[0].lab })
         all = byText.flatMap { handIns in
             let wanted = handIns.filter { $0.lab.map(due.contains) == true }
@@ -96,7 +96,7 @@ package struct HandInCollection {
 
     /// Requires that all files belong to one lab or exam, so that a total does not include labs that were not assigned.
     ///
-    /// - Throws: If the learners' files are of more than one lab or exam. The error names the options.
+    /// - Throws: If the learners' files belong to more than one lab or exam. The error lists the options.
     package func requireOneLab(among labs: [Lab], _ texts: Texts) throws(LabError) {
         let readable = all.filter { $0.isAssigned && (try? $0.text.get()) != nil }
         var choices: [(option: String, learners: Set<String>)] = []
@@ -120,8 +120,8 @@ private struct LabFinder {
     let labs: [Lab]
     let choice: HandInCollection.Choice
 
-    /// Returns one copy of `handIn` for each lab in which it shows work, with `lab` set. If no lab
-    /// is found, returns a single hand-in whose `lab` is nil.
+    /// Returns one copy of `handIn`, with `lab` set, for each lab that the hand-in contains work
+    /// for. If no lab is found, returns a single hand-in whose `lab` is nil.
     func withLabs(_ handIn: ReceivedHandIn, at path: HandInPath) -> [ReceivedHandIn] {
         var handIn = handIn
         var names = labNames(of: handIn, at: path)

@@ -7,7 +7,7 @@ import Session
 import Simulation
 import UserFiles
 
-/// A file of the folder or zip archive that a teacher grades.
+/// One file in the folder or zip archive that a teacher is grading.
 package struct HandInFile: Sendable, Hashable {
     private enum Content: Sendable, Hashable {
         /// The file's path as a C string.
@@ -113,7 +113,7 @@ package struct HandInFile: Sendable, Hashable {
             || (try? texts().first).flatMap(RecordingText.lab) == name.stem
     }
 
-    /// Returns the files inside this file if it is a zip archive, or else the file itself.
+    /// If this file is a zip archive, returns the files inside it. Otherwise returns this file.
     private func expanded(budget: inout Int) -> [HandInFile] {
         guard path.lowercased().hasSuffix(".zip") else { return [self] }
         // Limit each archive, so that one learner's upload cannot use up the bytes allowed for all

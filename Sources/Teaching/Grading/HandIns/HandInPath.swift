@@ -12,8 +12,8 @@ struct HandInPath: Sendable, Hashable {
     var upload: Upload?
     /// The file's name without its folder and its extension.
     var stem: String
-    /// Whether `learner` was taken from `stem`, because neither a folder nor a prefix from Moodle
-    /// or Canvas names the learner.
+    /// Whether `learner` was taken from `stem`, because no folder and no Moodle or Canvas prefix
+    /// names the learner.
     var isFromStem = false
 
     /// - Parameter path: The file's path, relative to the graded folder.

@@ -59,12 +59,12 @@ package enum HandInText {
         return [text]
     }
 
-    /// Whether `bytes` are a file that `submit` wrote and to which the learner has added text below the proof.
+    /// Whether `bytes` come from a file written by `submit`, with text that the learner has added below the proof.
     static func hasAddedLines(_ bytes: [UInt8]) -> Bool {
         guard let text = TextFile.decode(bytes), let proof = proofs(in: text).last else {
             return false
         }
-        // Allow the learner's text above the proof, but no shell prompt, which indicates a terminal log.
+        // Allow the learner's text above the proof, but not a shell prompt. A prompt indicates a terminal log.
         let lines: [String] = TextFile.lines(text).map { String($0) }
         let top = lines.prefix(while: { Prompt.split($0) == nil })
         guard top.contains(where: { RecordingText.begins(Array($0.utf8)) }) else { return false }
@@ -80,8 +80,8 @@ package enum HandInText {
     /// Returns each distinct proof in `text`, from its first line to its `end` line and the
     /// optional `learner` line.
     ///
-    /// Returns no proof if more commands follow the last one. The learner has then printed a proof
-    /// with `save -` and kept working, so the whole text must be judged.
+    /// Returns an empty list if more commands follow the last proof. The learner has then printed a
+    /// proof with `save -` and kept working, so the whole text must be judged.
     private static func proofs(in text: String) -> [String] {
         var rest = TextFile.lines(text).map { String($0) }[...]
         var proofs: [String] = []

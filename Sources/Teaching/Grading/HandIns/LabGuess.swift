@@ -3,8 +3,8 @@ import Labs
 import Session
 import Transcript
 
-/// Guesses which lab a copied terminal text belongs to, from the commands that occur in only one
-/// lab.
+/// Guesses the lab of a copied terminal text by searching the text for commands that occur in only
+/// one lab.
 struct LabGuess {
     private let commands: [(lab: String, lines: Set<String>)]
 
@@ -18,8 +18,8 @@ struct LabGuess {
         commands = all.map { lab, lines in (lab, lines.filter { counts[$0] == 1 }) }
     }
 
-    /// Returns the lab that has the most of its distinctive commands in `text`. Returns nil for a
-    /// tie, or if fewer than two commands match.
+    /// Returns the lab whose distinctive commands have the most matches in `text`. Returns nil for
+    /// a tie, or if fewer than two commands match.
     func lab(of text: String) -> String? {
         let typed = Set(
             TextFile.lines(text).compactMap { Prompt.split(String($0))?.command.trimmed })

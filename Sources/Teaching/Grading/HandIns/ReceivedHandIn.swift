@@ -25,14 +25,14 @@ package struct ReceivedHandIn: Sendable {
     /// Other spellings of `learner`, and the learner's ids in the class list.
     var spellings: [String] = []
     var members: [String] = []
-    /// The learners to whom the file may belong if its owner is unknown; the list can be empty. Nil
-    /// if the owner is known.
+    /// If the file's owner is unknown, the possible owners; this list can be empty. Nil if the
+    /// owner is known.
     var candidates: [String]?
     /// The random seed with which the hand-in is replayed, or nil for the lab's default seed.
     var seed: UInt64?
 
     var doubts: [Doubt] = []
-    /// Whether the teacher has decided that the hand-in counts despite its `doubts`.
+    /// Whether the teacher has decided that the hand-in earns its points despite its `doubts`.
     var isAccepted = false
     /// Facts that the teacher should know, and that do not affect the points.
     var notes: [String] = []

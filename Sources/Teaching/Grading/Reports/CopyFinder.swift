@@ -2,14 +2,14 @@ package import Labs
 
 /// Finds hand-ins that are copies of one another.
 ///
-/// It compares marks (`CopyMark`): details that the lab does not ask for, such as a failed command or an
-/// output that depends on timing. Two hand-ins are copies if they share at least `leastShared` marks, and
-/// these make up at least `leastShare` percent of the smaller set of marks.
+/// It compares marks (`CopyMark`): details that the lab does not ask for, such as a failed command
+/// or an output that depends on timing. Two hand-ins are copies if they share at least
+/// `leastShared` marks, and the shared marks are at least `leastShare` percent of the smaller set.
 ///
-/// - An extra command counts as a quarter of a mark, and a uid from another learner's cluster as
-///   two.
-/// - A common mark is ignored. A mark is common if more than three hand-ins, and more than a tenth
-///   of all hand-ins, have it. Identical files and identical typing times are never ignored.
+/// - An extra command counts as a quarter of a mark. A uid from another learner's cluster counts as
+///   two marks.
+/// - A common mark is ignored. A mark is common if it occurs in more than three hand-ins and in more than a
+///   tenth of all hand-ins. Identical files and identical typing times are never ignored.
 package struct CopyFinder {
     /// Two hand-ins must share at least this many telltale details (`CopyMark`) to count as copies.
     package static let leastShared = 2

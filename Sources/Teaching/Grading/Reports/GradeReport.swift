@@ -15,11 +15,11 @@ package struct GradeReport: Sendable {
         package var verdict: Verdict
         /// The learners whose hand-ins are so similar to this one that either may be a copy.
         package var copies: [Copy] = []
-        /// Whether one of the hand-ins in `copies` contains this learner's name instead of the name of its owner.
+        /// Whether another learner's hand-in in `copies` contains this learner's name.
         var isNamedInCopy = false
         /// The learners whose grade could rise if the teacher accepted or repaired this hand-in.
         var waitingLearners: [String] = []
-        /// The learner's best valid file for the same assignment, while this file awaits a decision.
+        /// The learner's best valid file for the same assignment. Set only while this file awaits a decision.
         var fallback: (path: String, points: Int, most: Int)?
 
         package init(_ handIn: ReceivedHandIn, _ verdict: Verdict) {
@@ -33,8 +33,8 @@ package struct GradeReport: Sendable {
             canBeAccepted && (handIn.isAccepted || handIn.doubts.isEmpty) ? verdict.points : nil
         }
 
-        /// Whether `--accept` can make this hand-in count. It must have been judged, and must
-        /// belong to a lab that is being graded.
+        /// Whether `--accept` can award this hand-in its points. The hand-in must have been judged,
+        /// and must belong to a lab that is being graded.
         var canBeAccepted: Bool { isJudged && !handIn.isOfOtherLab }
 
         /// Whether the teacher must decide about this hand-in, because it could raise a grade or
@@ -73,7 +73,7 @@ package struct GradeReport: Sendable {
         }
     }
 
-    /// Finds hand-ins that different learners have made for the same lab and that are copies of one another.
+    /// Finds copies by comparing the hand-ins of different learners for the same lab.
     ///
     /// - Parameter seedsDiffer: Whether each learner has a different seed, so that a shared uid indicates a copy.
     mutating func findCopies(seedsDiffer: Bool) {
@@ -107,8 +107,8 @@ package struct GradeReport: Sendable {
     /// For example, a doubtful file worth 9 points needs no decision if the same learner has a
     /// proof worth 15. A screenshot needs no decision if the learner has points in every lab.
     ///
-    /// - Parameter isOfClass: Whether a class has collected the files. It collects every lab, so a
-    ///   file of another lab is not a learner's mistake.
+    /// - Parameter isOfClass: Whether a class server has collected the files. The server collects
+    ///   every lab, so a file for another lab is not a learner's mistake.
     mutating func findDecisions(isOfClass: Bool) {
         var best: [String: [String: Int]] = [:]
         var due: Set<String> = []

@@ -6,8 +6,8 @@ package import Labs
 /// A table of points with a row for each learner and a column for each lab. If a learner has
 /// several hand-ins for one lab, the best one counts.
 ///
-/// All tasks of an exam share one column. Drills, and labs that continue a session shared by the
-/// teacher, are only practice and have no column.
+/// All tasks of an exam share one column. Practice labs have no column; these are drills, and labs
+/// that continue a session shared by the teacher.
 package struct Gradebook {
     struct Column: Hashable, Encodable {
         let lab: String
@@ -33,13 +33,13 @@ package struct Gradebook {
         /// The learner's points by lab name. A value is nil if the learner has not handed in that
         /// lab, or if the teacher has yet to decide about the hand-in.
         var points: [String: Int?] = [:]
-        /// The sum of the points. Nil if no hand-in counts, or if the teacher has yet to decide
-        /// about one.
+        /// The sum of the points. Nil if no hand-in is valid, or if a hand-in still awaits the
+        /// teacher's decision.
         @Nullable var total: Int?
         var understood = 0
         var questions = 0
         var hints = 0
-        /// The date of the learner's newest file that counts, such as `2026-03-15`.
+        /// The date of the newest file that contributes to the learner's points, such as `2026-03-15`.
         @Nullable var date: String?
         var notes: [String] = []
         var feedback: [String] = []
@@ -53,7 +53,7 @@ package struct Gradebook {
         func points(in column: Column) -> Int? { points[column.lab] ?? nil }
     }
 
-    /// The labs that count, in the library's order.
+    /// The graded labs, in the library's order.
     let columns: [Column]
     /// Sorted by learner.
     let rows: [Row]
@@ -118,8 +118,8 @@ package struct Gradebook {
         for column in waiting.filter(\.hasWork).compactMap(column(of:)) {
             row.points.updateValue(nil, forKey: column.lab)
         }
-        // Leave the total empty while a file waits for the teacher's decision, unless that file is
-        // only a practice drill.
+        // Leave the total empty while a file waits for the teacher's decision. Practice drills are
+        // ignored here.
         let earned = row.points.values.compactMap(\.self)
         if let file = waiting.first(where: { !$0.hasWork || column(of: $0) != nil }) {
             row.feedback = [texts.feedback(on: file.handIn.doubts.first)]

@@ -5,7 +5,7 @@ import SavedWork
 ///
 /// Source: Moodle's language packs, `assign` and `moodle`.
 struct MoodleWords {
-    /// The heading of the first column. Its cells consist of the word `participant` and a number.
+    /// The heading of the first column, whose cells contain Moodle's word for "Participant" and a number.
     let identifier: String
     let participant: String
     let fullName: String

@@ -7,8 +7,8 @@ extension Roster {
         /// The learner's name in reports. If two learners share a name, an id or a line number
         /// follows in parentheses.
         var label: String
-        /// The texts by which a file may name this learner: the name with either the first or the
-        /// last name first, and the learner's ids, logins and email addresses.
+        /// The ways in which a file may identify this learner: the full name in either order (first
+        /// name first, or last name first), and the learner's ids, logins and email addresses.
         let spellings: [String]
         /// The digits in each of the learner's ids, such as `12345` for `s12345`.
         let digits: [String]
@@ -79,8 +79,8 @@ extension Roster {
         return Owner(agreed.isEmpty ? fitting : agreed)
     }
 
-    /// Returns the learners whose full name or id is `name`. Case, accents and punctuation are
-    /// ignored, unless a learner's label matches exactly.
+    /// Returns the learners whose full name or id is `name`. An exact match of a learner's label
+    /// wins. Otherwise case, accents and punctuation are ignored.
     func members(called name: String) -> [Member] {
         let exact = members.filter { $0.label == name }
         guard exact.isEmpty else { return exact }
@@ -106,7 +106,7 @@ extension Roster {
     }
 
     /// Returns the numbers in `text` that have at least four digits, and so may be student numbers.
-    /// Shorter numbers usually count labs, rows or attempts.
+    /// A shorter number is usually the number of a lab, a row or an attempt.
     static func longNumbers(in text: String) -> [String] {
         text.split { !$0.isASCII || !$0.isNumber }.filter { $0.count >= 4 }.map(String.init)
     }
@@ -122,8 +122,8 @@ extension Roster {
 
     private static func inFileName(_ name: String) -> String { name.replacing("_", with: " ") }
 
-    /// Returns the members of the group called `name`. If no group has exactly that name, case,
-    /// accents and punctuation are ignored.
+    /// Returns the members of the group called `name`. If no group has exactly that name, the
+    /// search ignores case, accents and punctuation.
     private func members(ofGroup name: String) -> [Member] {
         let key = LearnerName.key(name)
         let alike = members.filter { !key.isEmpty && $0.group.map(LearnerName.key) == key }

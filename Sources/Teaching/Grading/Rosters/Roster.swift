@@ -102,8 +102,8 @@ package struct Roster: Sendable {
         return withHeading ?? tables.first { $0.rows.contains { $0.cells.count > 1 } } ?? first
     }
 
-    /// Finds the row with the column titles. Returns nil if a row with a number comes first,
-    /// because that row is taken for a learner with a seed.
+    /// Finds the row with the column titles. Returns nil if a row with a number comes before any
+    /// such heading, because such a row is assumed to describe a learner with a seed.
     private static func heading(among rows: [CSVTable.Row]) -> (index: Int, columns: Columns)? {
         for (index, row) in rows.enumerated() {
             // Accept a heading with a single cell only in the first row. In a later row, a single
@@ -145,8 +145,8 @@ package struct Roster: Sendable {
         return members
     }
 
-    /// Appends an id to each name that occurs more than once, as in `Bo Ek (32)`. If rows are still equal after that, a
-    /// class list treats them as one learner, and the teacher's table appends their line numbers instead.
+    /// Appends an id to each name that occurs more than once, as in `Bo Ek (32)`. In the teacher's table, a row without
+    /// an id gets its line number instead. Rows whose labels are still equal are treated as one learner.
     private static func withUniqueLabels(_ members: [Member], _ columns: Columns, _ use: Use)
         throws(Failure) -> [Member]
     {
@@ -179,7 +179,7 @@ package struct Roster: Sendable {
         return UInt64(digits.droppingSuffix(".0"))
     }
 
-    /// Throws if the first of `rows` is the only row without a seed, because that row could be a title or a learner.
+    /// Throws if only the first of `rows` lacks a seed. It is then unclear whether that row is a title or a learner.
     private static func refuseTitle(_ rows: [CSVTable.Row]) throws(Failure) {
         guard let first = rows.first, rows.count > 2, first[1].isEmpty,
             rows.dropFirst().allSatisfy({ !$0[1].isEmpty })

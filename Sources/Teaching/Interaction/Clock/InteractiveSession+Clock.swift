@@ -8,7 +8,7 @@ struct RunningCommand {
     let start: SimulatedInstant
     var offer: WaitOffer
     var jumpBar: JumpBar?
-    /// Whether the command has just started, or has received input. It then runs briefly even if the page has paused the clock.
+    /// Whether the command has just started or received input. If so, it runs briefly even while the clock is paused.
     var hasNewInput = true
     /// Whether the learner has been told that a typed line must wait for this command.
     var hasAdvised = false
@@ -16,8 +16,8 @@ struct RunningCommand {
 
 /// Advances the cluster's clock according to the pace.
 extension InteractiveSession {
-    /// Whether time passes between commands. This is true even at the instant pace while an outside
-    /// client is connected, because that client waits in real time.
+    /// Whether time passes between commands. This is always true while an outside client is
+    /// connected, even at the instant pace, because that client waits in real time.
     var followsWall: Bool {
         session.control.effectivePace == .real
             || session.control.effectivePace == .instant && labSession.hasClients
@@ -36,7 +36,7 @@ extension InteractiveSession {
 
     /// Runs the cluster for at most one slice of real time.
     func runCluster() {
-        // Restart the pacer if the cluster is ahead of real time, as after `skip`, or was stopped during a hunt.
+        // Restart the pacer if the cluster is ahead of real time (as after `skip`), or if a hunt stopped the clock.
         let now = session.simulation.now
         if session.takeHasHunted() || !followsWall || now > pacer.now { pacer.restart(at: now) }
         wantsImmediateTick = false
@@ -109,7 +109,7 @@ extension InteractiveSession {
     }
 
     /// What the active terminal's command is waiting for, or nil if Enter may not skip that wait. Skipping is
-    /// allowed only at the real pace, and only without outside clients or a real cluster.
+    /// allowed only at the real pace, and not while outside clients or a real cluster are involved.
     private var skippableWait: Wait? {
         guard session.control.effectivePace == .real, session.control.skipsUntil == nil,
             pacer.speed > 0, !labSession.isOnRealCluster, !labSession.hasClients

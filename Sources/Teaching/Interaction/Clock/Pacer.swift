@@ -38,8 +38,8 @@ struct Pacer {
         start = instant
     }
 
-    /// Notes the cluster's time, and returns true if the cluster has just fallen behind real time. Its clock then runs
-    /// slower, and does not catch up later.
+    /// Records the cluster's time. Returns true if the cluster has just fallen behind real time.
+    /// The cluster's clock then runs slower than real time, and does not catch up later.
     mutating func noteReached(_ instant: SimulatedInstant) -> Bool {
         let isNews = lag.take(
             lag: instant.duration(to: now), at: wallOrigin.duration(to: wallClock()))

@@ -16,14 +16,14 @@ enum Wait: Equatable {
     case answer(String)
     case unknown
 
-    /// The part of the cluster's state on which a wait can depend.
+    /// The part of the cluster's state that determines what a command is waiting for.
     struct Facts {
         var hasQuorum = true
         /// The deleted pods with a container that is still running after SIGTERM. `grace` is in seconds.
         var lingering: [(pod: String, grace: Int)] = []
     }
 
-    /// Determines the wait from the argument lists of the foreground programs, parents before their children.
+    /// Determines the wait from `commands`, the foreground programs' argument lists, with parents before children.
     ///
     /// Returns nil if one of the programs is meant to run until Ctrl-C, as `kubectl get -w` is.
     init?(commands: [[String]], _ facts: Facts) {
@@ -36,7 +36,7 @@ enum Wait: Equatable {
             ?? .unknown
     }
 
-    /// Returns `words`, followed by the remote command if `words` are a call of `kubectl exec` or `ssh`.
+    /// Returns `words`, followed by the remote command if `words` run `kubectl exec` or `ssh`.
     private static func withRemoteCommand(_ words: [String]) -> [[String]] {
         let remote =
             switch words.first.map(Path.name) {

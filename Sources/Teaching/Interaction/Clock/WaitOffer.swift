@@ -3,7 +3,7 @@ import Labs
 import Phrases
 import Simulation
 
-/// Says what a silent command waits for, and lets Enter skip that wait in the cluster's time.
+/// Tells the learner what a silent command is waiting for, and offers to skip the wait when the learner presses Enter.
 ///
 /// ```
 /// silent ── Defaults.silentCommand ──▶ offered ── Enter ──▶ skipping
@@ -22,7 +22,7 @@ struct WaitOffer {
     private var lastLook: (instant: SimulatedInstant, wait: Wait?)?
     private var offered: Wait?
     private var isWithdrawnForGood = false
-    /// The time until which the cluster runs at full speed.
+    /// The cluster's time at which the current skip ends. Until then, the cluster runs at full speed.
     private(set) var skipsUntil: SimulatedInstant?
 
     init(at now: SimulatedInstant, on host: InteractiveHost, _ texts: Texts) {

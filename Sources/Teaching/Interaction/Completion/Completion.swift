@@ -1,6 +1,6 @@
 /// The possible completions of the word at the cursor.
 package struct Completion: Hashable, Sendable {
-    /// The byte offset in the line of the word that a candidate would replace.
+    /// The byte offset at which the word to be replaced begins in the line.
     package var start: Int
     /// The possible whole words, sorted and without duplicates.
     package var candidates: [String]

@@ -67,7 +67,7 @@ extension FullScreen {
         }
     }
 
-    /// Opens Kubarium's vi, like `nano`. Returns nil if a command of the request has already ended vi.
+    /// Opens Kubarium's vi. `finish` works as in `nano`. Returns nil if a start-up command has already ended vi.
     static func vi(_ request: EditRequest, note: String, finish: @escaping ([UInt8]) -> Void)
         -> FullScreen?
     {

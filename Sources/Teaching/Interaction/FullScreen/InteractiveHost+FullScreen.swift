@@ -7,7 +7,7 @@ package import Userland
 
 /// Opens and closes the editors and the pager, and passes keys to them.
 extension InteractiveHost {
-    /// Runs `body`, which advances the cluster. If an editor opens, the cluster's clock is held when `body` returns.
+    /// Runs `body`, which advances the cluster. If `body` opens an editor, the clock stays paused afterwards.
     func allowingEditors(_ body: () -> Void) {
         mayOpenEditor = true
         body()

@@ -102,7 +102,7 @@ struct Pager {
             (ignoresCase ? rows[$0].lowercased() : rows[$0]).contains(pattern)
         }
         guard let found else { return note = texts.notFound(pattern) }
-        // A match in the last rows cannot scroll to the top, because the screen stays full.
+        // The pager never scrolls past the end, so a match in the last rows appears below the top row.
         move(to: found)
     }
 

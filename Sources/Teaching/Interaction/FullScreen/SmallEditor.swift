@@ -2,7 +2,7 @@ import Phrases
 import Editors
 import Labs
 
-/// A nano-like editor for computers that have no editor. Ctrl-O saves and Ctrl-X exits, as the last two lines explain.
+/// A nano-like editor for computers without an editor. Its two bottom rows list the keys: Ctrl-O saves, Ctrl-X exits.
 ///
 /// ```
 ///   nano             dow.yaml *
@@ -31,7 +31,7 @@ struct SmallEditor {
     private var cutLines: [TextBuffer.Line] = []
     private var hasCutLastLine = false
     private var lastKey: Key?
-    /// Whether the last character followed the previous one at once, which means that text is being pasted.
+    /// Whether the last character arrived immediately after the previous one, which indicates pasted text.
     var isPasting = false
 
     /// The question on the status line, above the list of keys.
@@ -78,7 +78,7 @@ struct SmallEditor {
             question = .findToReplace
             answer = ""
         case .control("c"): note = texts.position(cursor.row + 1, of: buffer.lines.count)
-        // The cursor is now above the line that was cut. Holding the key down must not continue cutting upwards.
+        // After cutting the last line, the cursor moves up. Ignore repeats, so that a held key cuts no more lines.
         case .control("k") where before == key && hasCutLastLine: break
         case .control("k"):
             hasCutLastLine = cursor.row == buffer.lines.count - 1

@@ -45,7 +45,7 @@ extension Texts {
             "离开前保存修改吗？Y：保存，N：不保存，^C：留下")[language]
     }
 
-    /// Returns the search prompt. It shows `last`, because Enter alone repeats the last search, as in nano.
+    /// Returns the search prompt, which shows the previous pattern `last`. As in nano, Enter alone reuses that pattern.
     func askFind(last: String) -> String {
         let offer = last.isEmpty ? "" : " [\(last)]"
         return Phrase("Find\(offer): ", "查找\(offer)：")[language]

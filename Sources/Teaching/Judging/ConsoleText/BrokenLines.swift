@@ -4,7 +4,7 @@ import Encoding
 import Session
 import Transcript
 
-/// Joins the rows into which the learner's terminal window has wrapped a long line.
+/// Rejoins long lines that the learner's terminal window has wrapped over several rows.
 ///
 /// This type joins what the learner typed (commands, here-documents and edited files) and
 /// Kubarium's messages. `ShownOutput` joins the rows of a program's output later.
@@ -39,11 +39,11 @@ struct BrokenLines {
 
     private enum Kind { case own, command, file, output }
 
-    /// Returns the text with its wrapped rows joined. `doubtful` has the indices of the command
-    /// rows for which this function had to guess whether they continue in the next row.
+    /// Returns the text with its wrapped rows joined. For some command rows, this function must
+    /// guess whether the row continues in the next row. `doubtful` has their indices.
     ///
-    /// Each row that joining removes is replaced by a line `##` below the typed text, so that the
-    /// other lines keep their numbers.
+    /// For each row that is merged into another, a line `##` is added below the typed text, so that
+    /// the other lines keep their numbers.
     func joined() -> (lines: [String], doubtful: [Int]) {
         guard width >= CopiedText.narrowestWindow else { return (rows, []) }
         var lines: [String] = []
@@ -89,7 +89,7 @@ struct BrokenLines {
         return (lines, doubtful)
     }
 
-    /// Decides whether the row `next` may continue `line`, whose last row so far is `row`.
+    /// Decides whether the row `next` may be a continuation of `line`. `row` is the last row of `line` so far.
     /// - Returns: The text to insert between the two rows, and whether joining is the better guess.
     ///   Nil if `next` certainly begins a new line.
     private func gap(
@@ -110,7 +110,7 @@ struct BrokenLines {
         guard missing == 1, kind != .own, !row.hasSuffix(" "), line.utf8.count < 50 * width
         else { return nil }
         // The row is one column short. Insert the trailing space that copying has removed, unless
-        // the next character is two columns wide and just did not fit.
+        // the row is short because a two-column character did not fit.
         return (
             next.first?.columns == 2 ? "" : " ",
             kind == .file ? Self.isYAML(line) : continues(line, with: next)

@@ -42,7 +42,7 @@ struct ConsoleText {
     let isDemonstration: Bool
     private let rows: BrokenLines
     private let parts: [Range<Int>]
-    /// The indices of the command rows that may or may not continue in the next row.
+    /// The indices of the command rows for which it is unclear whether they continue in the next row.
     private let doubtful: [Int]
 
     /// Returns one parsed text for each part of `copied` that may be an attempt at `lab`. The
@@ -97,7 +97,7 @@ struct ConsoleText {
     }
 
     /// Returns other ways to parse the text if the command at `line` may have been wrapped. Each
-    /// result reverses the guess, joined or not joined, for one row of that command.
+    /// result reverses one guess about whether a row of that command continues in the next row.
     func otherReadings(ofCommandAt line: Int, of lab: Lab) -> [ConsoleText] {
         let end = lines.dropFirst(line).firstIndex { Prompt.split($0) != nil } ?? lines.count
         return doubtful.reversed().filter((line - 1..<end).contains).compactMap { row in
@@ -171,8 +171,8 @@ struct ConsoleText {
                 case let below = lines[(index + 1)..<prompts[place + 1]]
             else { continue }
             // Detect a paste that the screen shows twice. If the learner pastes several lines and
-            // one is a prompt word such as `hint`, the terminal shows the whole paste first, and
-            // then each line again at its own prompt.
+            // one of them is a Kubarium command such as `hint`, the terminal shows the whole paste
+            // first, and then each line again at its own prompt.
             let repeated = prompts[(place + 1)...].prefix(below.count + 1).compactMap {
                 Prompt.split(lines[$0])?.command
             }

@@ -15,7 +15,7 @@ struct ConsoleTextReader {
     let lab: Lab
     let workbench: LabWorkbench
 
-    /// The maximum number of replays that try another guess about whether a command was wrapped over two rows.
+    /// The maximum number of extra replays for testing whether a command was wrapped over two rows.
     private static let mostRereadRows = 12
 
     /// - Parameter readings: The attempts that the text may show, the likeliest first.
@@ -68,7 +68,7 @@ struct ConsoleTextReader {
     }
 
     /// Returns the output lines of the learner's text that match none of `replays`. Each difference
-    /// names the step that was open at that command in the replay `best`.
+    /// is assigned to the step that was open when the replay `best` ran the command.
     private func differences(among replays: [Retyping], best: Retyping) -> [OutputDifference] {
         best.text.commands.flatMap { command -> [OutputDifference] in
             let replies = replays.compactMap { $0.replies[command.line] }

@@ -86,8 +86,8 @@ struct LabVisits {
         else { return false }
         let below = lines.dropFirst(index + 1).prefix(2).map(\.trimmed)
         // Return false if the learner has left an `ssh` session, as "Connection to ... closed"
-        // shows. The prompt does not tell, because other control-plane nodes show the same prompt
-        // as the master.
+        // shows. The prompt does not reveal this, because other control-plane nodes show the same
+        // prompt as the master.
         if below.contains(where: { $0.hasPrefix("Connection to ") }) { return false }
         return typed.trimmed == "logout"
             || ["exit", "quit", ""].contains(typed.trimmed) && below.first == "logout"

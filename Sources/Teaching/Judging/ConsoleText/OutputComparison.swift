@@ -11,7 +11,7 @@ import Phrases
 /// pauses of 9 s    requests 31      the replays disagree, so any number passes
 ///                  alert firing     only one replay has this line, so it may be missing
 /// ```
-/// **Invariants** of an output without mismatches, apart from what `TimeMask` hides:
+/// **Invariants** (for an output without mismatches; values that `TimeMask` hides are ignored)
 /// 1. Each line is a line of a replay, except for numbers on which the replays disagree.
 /// 2. If a line occurs the same number of times in every replay, it occurs that many times in the output.
 /// 3. Lines keep their order if all replays have the same lines in the same order, and no job prints between them.
@@ -86,7 +86,7 @@ struct OutputComparison {
         let isFound: Bool
         let expected: String?
         /// The comparable forms of the learner's line and of the replay's line. If a line was only
-        /// added or only left out, there is just one.
+        /// added or only left out, there is just one form.
         let keys: [Key]
     }
 
@@ -125,8 +125,8 @@ struct OutputComparison {
     /// Returns the differences between the learner's lines `own` and a replay's lines. A line that
     /// replaces another counts as one change.
     private static func changes(in own: [Key], from sample: Sample) -> [Change] {
-        // Compare only the part between the common first and last lines. Otherwise the diff may
-        // report a change among identical lines at the wrong position.
+        // Skip the lines that both outputs share at the start and at the end. Otherwise the diff
+        // may report a change at the wrong position in a run of identical lines.
         let head = zip(own, sample.keys).prefix { $0 == $1 }.count
         let tail = zip(own[head...].reversed(), sample.keys[head...].reversed())
             .prefix { $0 == $1 }.count
@@ -161,8 +161,8 @@ struct OutputComparison {
     /// Finds the numbers that depend on timing. For example, if one replay prints `requests 14` and
     /// another `requests 31`, the first number in lines of the form `requests 0` varies.
     ///
-    /// - Returns: For each form of line (`Key.form`), the indices of its varying numbers. If only
-    ///   one of several replays has a form, all numbers in that form vary.
+    /// - Returns: For each form of line (`Key.form`), the indices of its varying numbers. If a form
+    ///   occurs in only one of several replays, all numbers in that form vary.
     private static func varyingNumbers(in samples: [[Key]]) -> [String: [Int]] {
         let grouped = samples.map { Dictionary(grouping: $0, by: \.form) }
         var varying: [String: [Int]] = [:]
@@ -186,8 +186,8 @@ struct OutputComparison {
     /// Returns the learner's lines `keys`, with the entries of each `managedFields` list reordered
     /// to match the replay `sample`. A list that differs in more than its order stays as it is.
     ///
-    /// The order depends on timing, because the API server sorts the entries by the second of
-    /// writing.
+    /// The order depends on timing, because the API server sorts the entries by their timestamps,
+    /// in whole seconds.
     private func withManagersInOrder(_ keys: [Key], like sample: Sample) -> [Key] {
         func unordered(_ keys: ArraySlice<Key>) -> [String] {
             keys.map { $0.form.filter { $0 != "," } + $0.numbers.joined() }.sorted()

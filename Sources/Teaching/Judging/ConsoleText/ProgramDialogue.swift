@@ -11,7 +11,7 @@ import Tutor
 /// Are you sure you want to proceed? [y/N]:
 /// y                                               is typed, here or behind the question
 /// ```
-/// A text shows no password, so the replay types the fixed text "password".
+/// A copied text never shows a password, so the replay types the fixed text "password".
 final class ProgramDialogue {
     private let terminal: SessionTerminal
     private let core: TutorCore
@@ -56,9 +56,9 @@ final class ProgramDialogue {
         return nil
     }
 
-    /// Finds in `rows` what the learner typed at the interactive program's current prompt, echoes
-    /// it, and returns it. For hidden input, returns the word "password". Returns nil if `rows` end
-    /// before that prompt.
+    /// Finds the learner's input for the interactive program's current prompt in `rows`, echoes the
+    /// input, and returns it. For hidden input, returns the word "password". Returns nil if `rows`
+    /// end before that prompt.
     private func nextLine(in rows: [String]) -> String? {
         let prompt = terminal.prompt ?? ""
         // Append a `.`, so that the line with the cursor is in `lines` even if it is empty.

@@ -19,8 +19,8 @@ final class Retyping {
         /// The index of the step that was open when the command was typed.
         let step: Int
         let comparison: OutputComparison
-        /// The outputs that the learner may have seen. Besides the output of the first run, these
-        /// are the outputs of repeated runs, and outputs followed by lines from background jobs.
+        /// The outputs that the learner may have seen: the output of the first run, the outputs of
+        /// repeated runs, and outputs with lines from background jobs appended.
         var outputs: [[String]] = []
         var exitCode: Int?
         /// Whether the learner's output counts as correct, because it matches one of `outputs`, or
@@ -35,14 +35,14 @@ final class Retyping {
         }
     }
 
-    /// Kubarium's own programs that reply in the learner's language.
+    /// The Kubarium programs whose output is in the learner's language.
     private static let translatedPrograms: Set<String> = [
         "addons", "clock", "controller", "crash", "disturb", "heal", "minikube", "partition",
         "power", "race", "restart", "step", "trace", "why",
     ]
 
-    /// Texts that indicate binary output: the replacement for invalid UTF-8, and a zero byte as
-    /// `cat -v` and `etcdctl -w fields` print it.
+    /// Texts that indicate binary output: the replacement character for invalid UTF-8, and the
+    /// forms in which `cat -v` and `etcdctl -w fields` print a zero byte.
     private static let binaryMarks = ["\u{fffd}", "^@", "\\x00"]
 
     let text: ConsoleText
@@ -64,8 +64,8 @@ final class Retyping {
     private var awaitedStep: Int?
     /// Whether the text has started a background job that prints to the terminal.
     private var hasJobs = false
-    /// Among the sessions that `undo` or `reset` has discarded, the one with the most finished
-    /// steps. This session is judged if the learner never gets as far again.
+    /// Of the sessions that `undo` or `reset` has discarded, the one with the most finished steps.
+    /// This session is judged if the learner never gets as far again.
     private var replaced: (core: TutorCore, replies: [Int: Reply], doneSteps: Int)?
 
     private var progress: LabProgress { core.progress }
@@ -161,8 +161,8 @@ final class Retyping {
         reply.exitCode = result.exitCode
         reply.isAccepted = !isCompared(result, of: shown)
         reply.add(result.output)
-        // Accept the output only after the repetitions below. Even in a lab that does not compare
-        // outputs, the goals must be checked against the output that the learner saw.
+        // Accept the output only after the code below has repeated the command. Even in a lab that does not
+        // compare outputs, the goals must be checked against the output that the learner saw.
         defer { if !lab.comparesOutputs { reply.isAccepted = true } }
         guard pace.looksAgain, result.record.hasOnlyReadObjects else { return }
         for delay in TypingPace.delays where !reply.isAccepted {
@@ -234,8 +234,8 @@ final class Retyping {
         return result
     }
 
-    /// Leaves the shells of pods and other nodes with Ctrl-D, if the text's next prompt is the
-    /// master's. The learner may have pressed Ctrl-D, which the text does not show.
+    /// If the text's next prompt is on the master, presses Ctrl-D to leave any shells in pods or on
+    /// other nodes. The learner may have pressed Ctrl-D, which the text does not show.
     private func leaveNestedShells(toReach prompt: Prompt) {
         for _ in 0..<4 where prompt.isHost {
             guard Prompt.split(console.prompt(of: prompt.terminal))?.prompt.isHost == false
@@ -255,11 +255,11 @@ final class Retyping {
         let name = command.prompt.terminal
         switch word {
         case .undo, .reset: try rewind(line)
-        // `skip` reveals the solution and types it. Only reveal it here, because the typed commands
-        // follow in the text.
+        // `skip` reveals the solution and types it. Here, only reveal the solution, because its
+        // commands follow in the text.
         case .skip where line == word.rawValue:
             _ = core.receive(.word(PromptWord.solution.rawValue), at: name)
-        // On the master these are shell commands, so run the whole line, as in `check; ls`.
+        // On the master, `check` and `hint` are shell commands, so run the whole line, as in `check; ls`.
         case .check where command.prompt.isHost, .hint where command.prompt.isHost,
             .images where command.prompt.isHost, .task where command.prompt.isHost:
             _ = run(command)
@@ -269,8 +269,8 @@ final class Retyping {
         }
     }
 
-    /// Repeats the learner's `undo` or `reset`: starts a new session, and replays the input up to
-    /// the point to which that command returns.
+    /// Repeats the learner's `undo` or `reset`. Starts a new session, and replays the input up to
+    /// the point that the command restores.
     private func rewind(_ line: String) throws(ClusterError) {
         let planner = RewindPlanner(core: core)
         let target: RewindPlanner.Target? =
@@ -303,7 +303,7 @@ final class Retyping {
     }
 
     /// Lets the lab check its goals between two commands. Anything that background jobs have
-    /// printed since then is added to the previous command's output.
+    /// printed since the previous command is added to that command's output.
     private func reportToLab() {
         let events = core.finishCommand(at: previous?.prompt.terminal ?? "")
         guard let printed = events.endedCommand?.result.output, !printed.isEmpty,
@@ -312,7 +312,7 @@ final class Retyping {
         replies[line]?.add(before + printed)
     }
 
-    /// Waits for output from background jobs, as long as the learner's text has more lines below
+    /// Keeps waiting for output from background jobs while the learner's text has more lines below
     /// `command` than the replay has printed.
     private func awaitJobs(below command: Transcript.Command) {
         guard hasJobs, pace.looksAgain else { return }

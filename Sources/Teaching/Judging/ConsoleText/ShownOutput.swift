@@ -9,7 +9,7 @@ struct ShownOutput {
     struct Row {
         let number: Int
         let text: String
-        /// Whether this row may be the continuation of a long Kubarium message that was wrapped in the row above.
+        /// Whether this row may be the rest of a long Kubarium message that wrapped at the end of the previous row.
         let mayContinueOwnLine: Bool
     }
 
@@ -19,7 +19,7 @@ struct ShownOutput {
     let lines: [String]
     /// The lines that programs have printed, without Kubarium's messages and without `^C`.
     let rows: [Row]
-    /// The line number in the file that follows the last of `lines`.
+    /// The number of the line that follows `lines` in the file.
     let end: Int
     /// The number of rows that were shown before the learner pressed Ctrl-C; nil if the command ended by itself.
     let linesBeforeInterrupt: Int?
@@ -114,8 +114,8 @@ struct ShownOutput {
         var line = pieces.first ?? ""
         for (above, piece) in zip(pieces, pieces.dropFirst()) {
             let gap = max(0, width - TextWidth.columns(above))
-            // If the next character is two columns wide, the last column stayed empty and held no
-            // space.
+            // If the next character is two columns wide, it did not fit, so the last column was
+            // empty rather than a space.
             let isUnfilled = gap == 1 && piece.first?.columns == 2
             line += String(repeating: " ", count: isUnfilled ? 0 : gap) + piece
         }

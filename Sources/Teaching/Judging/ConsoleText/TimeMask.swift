@@ -24,8 +24,8 @@ struct TimeMask {
     /// The placeholder for each character of a masked value.
     private static let hidden: Character = "\u{1}"
 
-    /// Matches the timestamps and process numbers that `LineScanner` does not find. The digits
-    /// `174` and `167[89]` are how timestamps begin in March 2023, when every lab starts.
+    /// Matches the timestamps and process numbers that `LineScanner` does not find. The digits `174` and
+    /// `167[89]` are the leading digits of timestamps from March 2023, when every lab starts.
     private static let times = try? LinearPattern(
         [
             #"[IWEF]\d{4} \d\d:\d\d:\d\d\.\d{6} +\d+"#,  // klog, with a process number
@@ -88,8 +88,8 @@ struct TimeMask {
         let other = Self.withoutRepeats(masked(expected).enumerated())
         let common = zip(own, other).prefix { $0.element == $1.element }.count
         if common < own.count { return own[common].offset }
-        // Point after the indentation if only the indentation differs. Otherwise `found` ends too
-        // early, so point at its end.
+        // If only the indentation differs, return the offset after it. Otherwise `found` is too
+        // short, so return the offset of its end.
         return common == other.count ? found.prefix { $0 == " " }.count : found.count
     }
 

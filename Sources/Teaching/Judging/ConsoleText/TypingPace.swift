@@ -11,8 +11,8 @@ struct TypingPace {
     /// read-only command. If false, it waits only before commands that may change something.
     var isPatient = false
 
-    /// Returns the pace of the first replay, which is also the pace of `kubarium demo`. A person is
-    /// usually slower, so the replay repeats read-only commands unless `demo` has printed `text`.
+    /// Returns the pace of the first replay, which is also the pace of `kubarium demo`. A person is usually
+    /// slower, so the replay repeats read-only commands unless `text` is the output of `demo`.
     static func first(for text: ConsoleText) -> TypingPace {
         TypingPace(pause: Session.Defaults.typingPause, looksAgain: !text.isDemonstration)
     }
@@ -26,7 +26,6 @@ struct TypingPace {
         TypingPace(pause: .microseconds(41_731_561), isPatient: true),
     ]
 
-    /// How long the replay waits before the first repetition of a command, before the second, and
-    /// so on.
+    /// The delays before the first, second and later repetitions of a command.
     static let delays: [Duration] = [1, 2, 4, 8, 16, 32].map { .seconds($0) }
 }

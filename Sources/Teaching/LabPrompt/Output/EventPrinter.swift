@@ -19,15 +19,15 @@ struct EventPrinter {
     /// drawn.
     var draw: (SceneName) -> [String]? = { _ in nil }
 
-    /// Returns `events` as complete lines. Messages get the prefix `## ` and are wrapped to
-    /// `columns`. A picture that would push the lesson off the screen is replaced by its `draw` command.
+    /// Returns `events` as complete lines. Messages get the prefix `## ` and are wrapped to `columns`. If a
+    /// diagram would push the lesson off the screen, the `draw` command for that diagram is shown instead.
     func text(of events: [TutorEvent]) -> String {
         let whole = text(of: events, drawsPictures: true)
         let fits = whole.utf8.count { $0 == UInt8(ascii: "\n") } <= rows - Self.reservedRows
         return fits ? whole : text(of: events, drawsPictures: false)
     }
 
-    /// The rows that stay free for the last command, the end of its output, and the next prompt.
+    /// The number of rows reserved for the last command, the end of its output, and the next prompt.
     private static let reservedRows = 6
 
     private func text(of events: [TutorEvent], drawsPictures: Bool) -> String {

@@ -84,8 +84,8 @@ package final class SessionOutput {
         }
     }
 
-    /// Returns the function that opens the host's editor. After a save, a terminal does not print
-    /// the whole file, but a one-line summary of the changes.
+    /// Returns the function that opens the host's editor. After a save, a terminal prints a
+    /// one-line summary of the changes instead of the whole file.
     func editor() -> SessionEditor.Edit {
         {
             [

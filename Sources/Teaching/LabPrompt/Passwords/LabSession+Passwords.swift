@@ -6,8 +6,8 @@ import SavedWork
 import Session
 import Tutor
 
-/// Replaces passwords in typed lines before the session gets them. The cluster, the recording and everything that is
-/// made from the recording see only the substitute, so a replay shows what the live session has shown.
+/// Replaces passwords in typed lines before the session receives the lines. The cluster, the recording and
+/// all data derived from the recording contain only the substitute, so a replay matches the live session.
 ///
 /// The first matching row applies:
 ///
@@ -81,8 +81,8 @@ extension LabSession {
     }
 
     private func substitute(forHidden line: String) -> String {
-        // A single character is a key press for `read -s -n 1`, not a password. A cluster on disk has accounts from
-        // earlier sessions, and its session is not saved.
+        // Keep a single character, which is a key press for `read -s -n 1`. Also keep the line if the cluster
+        // is on disk: such a cluster has accounts from earlier sessions, and its session is not saved.
         guard line.count > 1, !state.storage.isKept else { return line }
         return substitute(for: line, mayAssign: true) ?? line
     }
@@ -102,7 +102,7 @@ extension LabSession {
         return new
     }
 
-    /// Returns the substitute for `password` if the recording or the current input already uses it.
+    /// Returns the substitute for `password` if the recording or the current input already uses that substitute.
     private func usedSubstitute(for password: String) -> String? {
         guard let substitute = substitutes.substitute(for: password, store: store) else {
             return nil

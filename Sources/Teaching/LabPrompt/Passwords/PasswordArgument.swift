@@ -15,8 +15,8 @@ struct PasswordArgument {
     var prefix = ""
     /// The password, without quotes.
     var password: String
-    /// True for a registry's password, which nothing in the cluster checks. False for an argument that etcd or a
-    /// database may check.
+    /// True for a registry's password, which the cluster never checks. False for a password that
+    /// etcd or a database may check.
     var isForRegistry: Bool
 
     /// Returns the passwords that appear literally in `line`, from left to right. A variable or a
@@ -66,7 +66,7 @@ struct PasswordArgument {
 }
 
 extension PasswordArgument {
-    /// Takes `line` as a password if `previous` has begun a here-document for `docker login --password-stdin`.
+    /// Treats `line` as a password if the line `previous` starts a here-document for `docker login --password-stdin`.
     init?(hereDocumentLine line: String, after previous: String) {
         guard previous.hasPart("<<"), !previous.hasSuffix("\\") else { return nil }
         let commands = Command.all(in: previous)
@@ -109,7 +109,7 @@ private struct Command {
         "docker", "podman", "nerdctl", "buildah", "skopeo",
     ]
 
-    /// The options of a login command that take a value that is not secret.
+    /// The options of a login command whose values are not secret.
     private static let loginOptions: Set<String> = [
         "-u", "--username", "--user", "--authfile", "--cert-dir", "--ca-file", "--cert-file",
         "--key-file",
@@ -207,7 +207,7 @@ private struct Command {
         let registryPrefix =
             registryPrefixes.first { text.hasPrefix($0) }
             ?? prefixOfCredentials(in: text, after: previous)
-        // If a space precedes the password within the word, the word is a quoted command.
+        // Reject a word in which a space precedes the password, because such a word is a quoted command.
         guard
             let prefix = registryPrefix ?? Self.prefixOfAccountPassword(in: text, after: previous),
             !prefix.hasPart(" ")
@@ -248,7 +248,7 @@ private struct Command {
             isForRegistry: hasUser && !mayBeServer && !Self.loginOptions.contains(previous))
     }
 
-    /// Returns the text before a registry's password in `--creds NAME:PW`, or in `--user NAME:PW` of `ctr image pull`.
+    /// Returns the text before a registry's password in `--creds NAME:PW` or `ctr image pull --user NAME:PW`.
     private func prefixOfCredentials(in text: String, after previous: String) -> String? {
         var flags = ["--creds", "--src-creds", "--dest-creds"]
         if has("ctr"), has("pull") || has("push") { flags += ["--user", "-u"] }

@@ -7,7 +7,7 @@ import Machine
 import Session
 import Tutor
 
-/// Looks for a password in plain text, in the places that a reader of the proof can see anyway.
+/// Searches for a password in the plain text that any reader of the proof can already see.
 ///
 /// A match must not be adjacent to a letter or digit, so `same` is not found in `sesame`.
 struct PasswordSearch {

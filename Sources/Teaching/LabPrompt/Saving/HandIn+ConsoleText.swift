@@ -49,7 +49,7 @@ package enum ConsoleTextFile {
         return RecordingText.isRecording(proof) ? proof : nil
     }
 
-    /// Whether the lines above the proof in `text` differ from those that `submit` wrote. False if
+    /// Whether the lines above the proof in `text` have changed since `submit` wrote them. False if
     /// `text` has no checksum.
     package static func isEdited(_ text: String) -> Bool {
         let line = TextFile.lines(text).last { $0.hasPrefix(proofHead) }

@@ -70,8 +70,8 @@ final class HandInAdviser {
 
     // MARK: - At a lab's end, and for `submit`
 
-    /// If `lab` is an exam task that is not sent to a class's server, returns the message to show
-    /// instead of the usual hand-in instructions. Otherwise returns nil.
+    /// Returns the message that replaces the usual hand-in instructions for an exam task. Nil if
+    /// `lab` is not an exam task, or if the task is sent to a class's server.
     func examAdvice(for lab: Lab) -> String? {
         if lab.isExam, !participant.isInClass { return texts.howToSubmitExam }
         return environment.isOwnExam(lab, in: library) ? texts.ownExamIsPractice : nil
@@ -153,8 +153,8 @@ final class HandInAdviser {
         return [texts.howToSubmit(lab, library, seed: isChosen ? nil : seed)] + points(with: seed)
     }
 
-    /// Returns a note if work with `seed` earns points only when the teacher grades with a
-    /// particular class word or seed.
+    /// Returns a note if the teacher must grade with a particular class word or seed for work with
+    /// `seed` to earn points.
     private func condition(of lab: Lab, seed: UInt64) -> String? {
         let ofWord = (lab.hasFixedSeed ? nil : store?.enrolment(with: seed)).map {
             texts.gradedWithWord($0.word, learner: $0.learner)

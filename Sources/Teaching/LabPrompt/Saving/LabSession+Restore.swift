@@ -7,7 +7,7 @@ import Simulation
 import Tutor
 
 extension LabSession {
-    /// How long a command that was still running at an exam's end may continue, in simulated time.
+    /// The simulated time that a command gets to finish if it is still running when the exam ends.
     private static let lastCommandLimit = Duration.seconds(60)
 
     /// Rebuilds a saved attempt as `--continue` does, but shows no output. Commands that were still

@@ -39,8 +39,8 @@ extension LabSession {
             update(attempt, sealed: seal, to: lab)
         } else {
             sync.resume(remembering: attempt.mirror)
-            // Restore the saved files that the replay did not create. A file that was restored
-            // earlier is in the recording only if a command has read that file.
+            // Restore the saved files that the replay did not create. The recording contains a
+            // previously restored file only if a command has read that file.
             putBack(
                 (attempt.files ?? [:]).filter { session.home.contents(of: $0.key) == nil },
                 of: attempt)
@@ -116,8 +116,8 @@ extension LabSession {
             })
     }
 
-    /// Credits `steps` as finished in the earlier attempt. Call this method after all other
-    /// changes, because `undo` and `reset` cannot go back past the entries that it records.
+    /// Credits `steps` as finished in the earlier attempt. Call this method after all other changes, because
+    /// it records entries, and `undo` and `reset` cannot go back past those entries.
     private func carry(_ steps: [CarriedStep]) {
         silently { for step in steps { feed(.carried(step), to: "") } }
     }
@@ -195,7 +195,7 @@ extension LabSession {
         }
     }
 
-    /// Returns the steps that the lab has gained since the attempt was saved, and that come before
+    /// Returns the steps that were added to the lab after the attempt was saved, and that precede
     /// the learner's open step. These steps earn no points, because Kubarium solves them.
     private func addedSteps(of seal: Seal, in lab: Lab) -> [CarriedStep] {
         let places = seal.places(in: lab)
@@ -241,8 +241,8 @@ extension LabSession {
         var placed: [String] = []
         let hasSameFolder = state.mirror?.isOfSameFolder(as: attempt.mirror) == true
         for (name, file) in files.sorted(by: { $0.key < $1.key }) {
-            // Skip a file that is synchronized with the same workspace folder as before. Either the
-            // folder has the newest version, or the learner has deleted the file on purpose.
+            // Skip a file if it is synchronized with the workspace folder that the saved attempt used. Either
+            // the folder has the newest version, or the learner has deleted the file on purpose.
             let isMirrored = workspace?.name(of: Workspace.path(of: name)) != nil
             if hasSameFolder, isMirrored, name != Self.historyFile { continue }
             let present = session.home.contents(of: name)

@@ -136,7 +136,7 @@ final class WorkSaver {
     /// Marks this attempt as the lab's most recent attempt, if the attempt is new or the learner
     /// has changed something.
     private func noteChange(in state: SessionState) {
-        // Also mark the attempt as the most recent again after a failed save, because the other
+        // After a failed save, mark the attempt again even without a change, because the other
         // attempts' counters may have been unreadable at that time.
         guard state.work != state.attempt.workAtLastChange || memory.storeProblem != nil,
             let attempts = store?.attempts(at: state.progress.lab)
@@ -162,7 +162,7 @@ final class WorkSaver {
     /// Warns the learner once when the session has become too large or too slow to replay. Also
     /// remembers the command that crossed the limit, so that `undo` reverts that command.
     private func noteExcess(_ excess: Excess?, in state: SessionState) {
-        // If a session that was only too slow now exceeds a size limit, warn again.
+        // Warn again if the session was only too slow before and now exceeds a size limit.
         if state.excess == .work, excess != .work { state.attempt.excessEntry = nil }
         state.excess = state.progress.lab == nil ? nil : excess
         let marks = state.core.follower.marks
@@ -210,7 +210,7 @@ final class WorkSaver {
         deliver(.proof(handIn, isAsked: false))
     }
 
-    /// Adds `proof` to the attempt. If that fails, writes a spare copy to a temporary folder, once for each step.
+    /// Adds `proof` to the attempt. On failure, writes a spare copy to a temporary folder, at most once per step.
     private func saveProof(
         _ proof: String, _ draft: Draft, of state: SessionState, at lab: Lab, to attempts: Attempts
     ) throws(ProgressStore.Failure) {

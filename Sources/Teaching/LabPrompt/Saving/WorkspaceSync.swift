@@ -133,8 +133,7 @@ struct WorkspaceSync {
     /// Puts the open lab's files into the master's home directory. The files also appear in the
     /// workspace, unless the lab belongs to an installed course.
     ///
-    /// An existing file of the same name is kept, unless that file is an unedited file of another
-    /// lab.
+    /// An existing file of the same name is replaced only if it is an unedited file of another lab.
     ///
     /// - Parameter missingToo: Whether to create the lab's files that do not exist yet.
     func layOutLabFiles(missingToo: Bool) {

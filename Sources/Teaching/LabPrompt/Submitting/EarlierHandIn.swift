@@ -27,7 +27,7 @@ struct EarlierHandIn {
 
     var learner: String? { RecordingText.learner(of: proof) }
 
-    /// Whether the file holds the proof `other`, under any name.
+    /// Whether the file holds the proof `other`, regardless of the learner's name in the file.
     func holds(_ other: String) -> Bool {
         RecordingText.withOwnLineEnds(proof) == RecordingText.withOwnLineEnds(other)
     }

@@ -89,7 +89,7 @@ extension LabSession {
         }
         var request = typed
         if workspace == nil {
-            // A continued attempt has an owner only after it is saved.
+            // Save a continued attempt first, because the attempt has no owner until it is saved.
             if state.attempt.number == nil { save() }
             let given: String? = typed.name ?? environment.learner
             let learner: String? = given ?? otherOwner(of: lab, typed) ?? store?.learner

@@ -1,10 +1,10 @@
 import Labs
 import SavedWork
 
-/// The attempts at a lab among which `submit` chooses for one learner.
+/// One learner's attempts that `submit` may choose from.
 ///
-/// It leaves out the attempts of other learners. If several learners use the computer, it also leaves
-/// out each attempt without an owner or a class word, except the latest.
+/// Attempts of other learners are left out. On a shared computer, an attempt with no owner and no
+/// class word is included only if it is the latest attempt, or if the latest attempt continues it.
 struct OwnAttempts {
     let attempts: Attempts
     /// The owners of the lab's attempts by attempt number, including the attempts that are left out.
@@ -14,7 +14,7 @@ struct OwnAttempts {
     /// The best proof among the attempts that are left out because they have no owner.
     private(set) var bestUnowned: Attempts.Proof?
 
-    /// - Parameter isChosen: Whether the learner has chosen an attempt, so that none is left out.
+    /// - Parameter isChosen: Whether the learner has chosen an attempt. If so, no attempt is left out.
     init(at lab: Lab, of submitter: Submitter, in store: ProgressStore, isChosen: Bool) {
         let all = store.attempts(at: lab)
         let owners = all.owners

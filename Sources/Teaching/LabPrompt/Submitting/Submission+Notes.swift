@@ -23,8 +23,8 @@ extension Submission {
         command + (request.name.map { " --name " + LabLibrary.quoted($0) } ?? "")
     }
 
-    /// Says what the work earns, what its file holds, and how the teacher must grade it.
-    /// `learner` is the name in the file.
+    /// Returns notes on the work's points, the file's content, and how the teacher must grade the
+    /// file. `learner` is the name in the file.
     func gradingNotes(on choice: Choice, signedBy learner: String?) -> [String] {
         let best = choice.handIn
         let warning = choice.alternative ?? nameWarning(on: best, signedBy: learner)
@@ -106,7 +106,7 @@ extension Submission {
         // The finished steps are not necessarily the lab's first steps.
         let seal = attempts.openSessions.first { $0.attempt == number }?.seal
         guard let step = lab.step(at: seal?.openPlace(in: lab) ?? done) else { return [] }
-        // `--continue` opens the latest attempt of any learner.
+        // Suggest `--continue` only if there are no classmates, because it opens the latest attempt of any learner.
         if submitter.classmates.isEmpty, number == store.attempts(at: lab).unfinished {
             return [texts.leftOpen(step.label, of: lab, workbench.library)]
         }

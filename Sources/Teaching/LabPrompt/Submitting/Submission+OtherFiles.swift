@@ -3,7 +3,7 @@ import SavedWork
 import Session
 import Tutor
 
-/// Handles the lab's earlier hand-in files that have no learner name or a wrong one.
+/// Handles the lab's earlier hand-in files in which the learner's name is missing or wrong.
 ///
 /// The default file name contains the learner's name, so a new hand-in does not replace those files.
 extension Submission {
@@ -21,8 +21,8 @@ extension Submission {
         }
     }
 
-    /// The files that `submit` would have written without a name, unless they are another learner's.
-    /// Empty if the learner has chosen a file.
+    /// The files with the default name for an unnamed learner, except those that hold another
+    /// learner's work. Empty if the learner has chosen a file name.
     private var unnamedFiles: [OtherFile] {
         let stem = HandIn.fileStem(lab: lab.name, learner: submitter.name)
         guard submitter.name != nil, file == stem + ".proof" || file == stem + ".txt" else {
@@ -34,7 +34,7 @@ extension Submission {
         }
     }
 
-    /// Returns the lines that the learner added to an earlier file of `best` with no name or an assumed name.
+    /// Returns the lines that the learner added to an earlier copy of `best` whose learner name is missing or assumed.
     func additionsUnderFormerName(of best: HandIn) -> String {
         var files = unnamedFiles
         if let attempt = best.attempt, let assumed = attempts.assumedOwner(of: attempt),
@@ -46,7 +46,7 @@ extension Submission {
         return source?.handIn.additions ?? ""
     }
 
-    /// Returns notes that report the copied lines (`taken`), and that name the files with other added lines.
+    /// Returns a note if the learner's added lines (`taken`) were copied, and one for each file with other additions.
     func notesOnAdditions(taken: String) -> [String] {
         let left = unnamedFiles.filter { !["", taken].contains($0.handIn.additions) }
         let notes = left.map { texts.additionsAreLeft(in: folder.path(of: $0.name)) }
@@ -61,8 +61,8 @@ extension Submission {
         }
     }
 
-    /// Removes the files that hold `best` under the wrongly assumed name `other`. Otherwise, when
-    /// `other` hands in, `submit` might keep such a file because it has more points.
+    /// Removes the files that hold `best` under the wrongly assumed name `other`. Otherwise `submit` might
+    /// later prefer such a file to the real work of `other`, because the file has more points.
     func removeFiles(of best: HandIn, namedAfter other: String) -> [String] {
         usualFiles(of: other).compactMap { found -> String? in
             guard found.handIn.holds(best.text),

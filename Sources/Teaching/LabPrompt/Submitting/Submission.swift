@@ -53,7 +53,7 @@ package struct Submission {
     struct Choice {
         var handIn: HandIn
         var loss: HandIn.Loss?
-        /// Instructions for handing in other work, if `submit` keeps a file whose class word may contain a typo.
+        /// How to hand in the unselected work. Set if `submit` keeps a file whose class word may be mistyped.
         var alternative: String?
     }
 
@@ -99,7 +99,7 @@ package struct Submission {
             at: lab, of: submitter, in: store, isChosen: request.attempt != nil)
     }
 
-    /// Writes the file, unless a better one is there.
+    /// Writes the hand-in file. If `better(_:than:)` finds that the existing file has more points, that file is kept.
     ///
     /// - Throws: If there is no work, if the learner must give a name, or if the file must not be
     ///   replaced or cannot be written.
@@ -184,8 +184,8 @@ package struct Submission {
                 ?? noProofYet.joined(separator: "\n"))
     }
 
-    /// Returns the proof in `earlier` if that proof beats `best` and must be kept. The proof may come
-    /// from another computer, or from an attempt with another seed, such as that of another class word.
+    /// Returns the proof in `earlier` if that proof beats `best` and must be kept. The proof may come from
+    /// another computer, or from an attempt with another seed, such as a seed from another class word.
     func better(_ earlier: EarlierHandIn, than best: HandIn) -> HandIn? {
         guard request.attempt == nil, best.points < lab.points, !earlier.holds(best.text),
             let seed = RecordingText.seed(of: earlier.proof), submitter.mayOwn(seed: seed)
@@ -252,7 +252,7 @@ package struct Submission {
         if let assumed = attempts.assumedOwner(of: taken), submitter.differs(from: assumed) {
             notes += removeFiles(of: best, namedAfter: assumed)
         }
-        // Giving only a name does not replace a confirmed owner, because `best` may be another learner's work.
+        // Replace a confirmed owner only if the learner gave both a name and an attempt; `best` may be someone else's.
         if submitter.isNameGiven, request.attempt != nil {
             attempts.setOwner(of: taken, to: name)
         } else {
@@ -261,7 +261,7 @@ package struct Submission {
         return notes
     }
 
-    /// Records the owner of `best` when a better file is kept, so that no other learner hands in that attempt.
+    /// Records the owner of `best` although a better file was kept, so that no other learner can hand in `best`.
     private func claimUnused(_ best: HandIn) {
         guard let taken = best.attempt, let name = submitter.name, !isInClass,
             store.enrolment(with: best.seed) == nil, attempts.laterAttempt(than: best) == nil,

@@ -1,13 +1,13 @@
 package import SavedWork
 
-/// The learner who hands in, as far as Kubarium knows who that is.
+/// The learner who is handing in, to the extent that Kubarium can identify that learner.
 package struct Submitter {
     /// The name that goes into the proof; nil if no learner has given one on this computer.
     package let name: String?
-    /// Whether the learner has given `name` now. Otherwise it is remembered from earlier work, which
-    /// may be another learner's.
+    /// Whether the learner gave `name` with this command. If false, `name` is remembered from
+    /// earlier work, and may belong to another learner.
     let isNameGiven: Bool
-    /// The other learners who have used a class word here. Empty if this learner has never used one.
+    /// The other learners who have used a class word here. Empty if this learner has never used a class word.
     package let classmates: [Enrolment]
     private let store: ProgressStore
 

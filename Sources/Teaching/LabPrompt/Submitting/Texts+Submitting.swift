@@ -84,7 +84,7 @@ extension Texts {
             "警告：\(path) 的得分更高（\(points) 分）。如果它是你的作业，请改为提交该文件")[language]
     }
 
-    /// Warns that the kept file needs a particular class word and name. The message `handInInstead` is shown next.
+    /// Warns that the kept file needs a particular class word and name. The caller appends `handInInstead`.
     func staysWithWord(_ path: String, _ kept: HandIn, _ own: Enrolment) -> String {
         let earned = points(kept.points, of: kept.lab.points)
         return Phrase(

@@ -2,10 +2,10 @@ import Labs
 import Practice
 import UserFiles
 
-/// Judges an exam's task that the learner has left, while the learner works on the next one.
+/// Judges an exam task in the background after the learner has moved on to the next task.
 ///
-/// The work runs in a forked process, one task at a time. If this process has threads and cannot
-/// fork, or ends before the forked process, `ExamCloser` judges the task at the end of the exam.
+/// The work runs in a forked process, one task at a time. If this process cannot fork (because it has
+/// threads), or exits before the forked process does, `ExamCloser` judges the task at the end of the exam.
 final class BackgroundJudge {
     /// A task gets as much processor time as `grade` gives one file.
     private static let seconds = 60

@@ -32,8 +32,8 @@ extension LabSession {
     }
 
     /// Switches to `lab`, which gets a separate cluster. An exam task always continues its last
-    /// attempt. `asks` says whether to ask the learner before continuing any other attempt.
-    /// If `asks` is false, a drill continues its last attempt, even a finished one.
+    /// attempt. `asks` says whether to ask the learner before continuing any other attempt. If
+    /// `asks` is false, a drill continues its last attempt, even if that attempt is finished.
     func switchTo(_ lab: Lab, asks: Bool = true) {
         let isOpen = lab.name == progress.lab?.name
         let continuesDrill = lab.drill != nil && !asks

@@ -8,8 +8,8 @@ import Tutor
 
 /// Types the open step's solution for the learner, as `skip` requests.
 extension LabSession {
-    /// Whether the open lab hides its solutions, because it is from a handout, or is a teacher's
-    /// lab in a class that does not show solutions.
+    /// Whether the open lab hides its solutions. True for a lab from a handout. In a class, also
+    /// true for a teacher's lab if the class may not see its solutions.
     var withholdsSolutions: Bool {
         guard let lab = progress.lab, lab.course != nil else { return false }
         guard seat?.deliver != nil, let store else { return lab.withholdsSolutions }
@@ -17,8 +17,8 @@ extension LabSession {
     }
 
     /// Types the open step's solution. If the solution fails and the learner has changed the
-    /// cluster during the step, offers to reset the step and type the solution again. Otherwise a
-    /// failed solution ends the step as `skip anyway` does, except in a scenario.
+    /// cluster during the step, offers to reset the step and type the solution again. After any
+    /// other failure, the step ends as with `skip anyway`, unless the lab is a scenario.
     func skip() {
         let active = progress.active
         let index = active.stepIndex
@@ -129,8 +129,8 @@ extension LabSession {
         }
     }
 
-    /// Finds the remaining steps whose solution the learner has seen in another attempt or window,
-    /// and marks those steps as earning no points.
+    /// Marks each remaining step as earning no points if the learner has seen its solution in
+    /// another attempt or window.
     func countSeenSolutions() {
         guard let lab = progress.lab, let kept = store?.book else { return }
         for step in lab.steps.dropFirst(progress.stepIndex)
@@ -159,8 +159,8 @@ extension LabSession {
         return true
     }
 
-    /// Types `answer VALUE` for each value that a goal needs and that appeared only in a long
-    /// output. A learner would have to confirm those values in the same way.
+    /// Types `answer VALUE` for each of the goals' values that appeared only in a long output. A
+    /// learner would have to confirm those values in the same way.
     package func stateValuesInLongOutput(at name: String) {
         // Loop, because one answer may finish the step, and the next step may need another value
         // from an earlier output.

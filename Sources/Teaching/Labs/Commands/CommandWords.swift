@@ -6,7 +6,7 @@ import Userland
 ///   X=1 ls -l | wc > n; pwd      [[["ls", "-l"], ["wc"]], [["pwd"]]]
 /// ```
 package struct CommandWords {
-    /// One pipeline for each command. Redirections, assignments and quotes are left out.
+    /// Each command as a pipeline of programs. Redirections, assignments and quotes are left out.
     package private(set) var commands: [[[String]]] = []
 
     package init(_ line: String) {

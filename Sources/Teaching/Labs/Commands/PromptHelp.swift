@@ -1,9 +1,9 @@
 import Phrases
 
-/// A situation at the prompt. Plain `help` lists only the commands for the situations that currently apply.
+/// A situation at the prompt. `help` without arguments lists only the commands that suit the current situations.
 package enum HelpTopic: Sendable {
     case freePlay, lab, drill, exam
-    /// An exam that allows `check`, which a mock exam does not.
+    /// An exam that allows `check`. A mock exam does not allow it.
     case examWithCheck
     /// The learner works on the cluster's machines, and not only with API objects.
     case machines

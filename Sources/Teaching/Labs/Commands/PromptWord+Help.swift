@@ -11,7 +11,7 @@ struct HelpEntry: Sendable {
     /// The situations in which plain `help` lists the command. If empty, only `help --all` lists
     /// the command.
     let topics: Set<HelpTopic>
-    /// The summary in the list of `help`, at most `PromptHelp.gistWidth` columns wide.
+    /// The summary that `help` lists, at most `PromptHelp.gistWidth` columns wide.
     let gist: Phrase
     /// What `help WORD` says.
     let text: Phrase

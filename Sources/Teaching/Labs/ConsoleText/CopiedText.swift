@@ -18,7 +18,7 @@ package enum CopiedText {
         return TextFile.lines(withoutErasedLines(recorded).withoutTerminalCodes).map(String.init)
     }
 
-    /// Returns the codes with which the prompt erases the line above the cursor. The line takes `rows` rows.
+    /// Returns the terminal codes that erase the line above the cursor. `rows` is the number of rows in that line.
     package static func codesErasingLine(rows: Int) -> String { "\u{1b}[\(rows)A" + eraseBelow }
 
     private static let eraseBelow = "\u{1b}[0J"
@@ -34,8 +34,8 @@ package enum CopiedText {
         return lines.joined(separator: "\n")
     }
 
-    /// Removes the drawing of full-screen editors such as vi. An editor draws on the terminal's
-    /// alternate screen, and `script` records that screen, too.
+    /// Removes the screen output of full-screen editors such as vi. An editor draws on the
+    /// terminal's alternate screen, and `script` records that screen, too.
     private static func withoutEditorScreens(_ copied: String) -> String {
         guard copied.utf8.contains(27) else { return copied }
         let pieces = copied.split(separator: "\u{1b}[?1049h", omittingEmptySubsequences: false)
@@ -50,8 +50,8 @@ package enum CopiedText {
         return (pieces.prefix(1) + rest).joined()
     }
 
-    /// Applies the cursor movements in each command that the learner edited across several rows, so
-    /// that only the final text remains. This requires that `script` recorded the window's width.
+    /// Applies the cursor movements in each command that the learner edited across several rows, so that only
+    /// the final text remains. This works only if `script` has recorded the window's width.
     ///
     /// The learner may have resized the window later. All other lines are therefore left to
     /// `withoutWraps`, which does not need the width.
@@ -59,8 +59,8 @@ package enum CopiedText {
         guard let head = copied.prefix(1000).prefixMatch(of: /.*COLUMNS="([0-9]{2,3})"/),
             let width = Int(head.1), width >= narrowestWindow
         else { return copied }
-        // Find the typed lines by the codes for bracketed paste, which readline switches on before
-        // each line, and off after it.
+        // Use the bracketed-paste codes to find the typed lines. Readline turns bracketed paste on
+        // before each line, and off after the line.
         let begin = "\u{1b}[?2004h"
         let end = "\u{1b}[?2004l"
         return copied.parts(between: end).map { piece in

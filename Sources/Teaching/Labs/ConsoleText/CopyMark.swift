@@ -48,7 +48,7 @@ package struct CopyMark: Sendable, Hashable, Codable {
         digest = hash.value
     }
 
-    /// Returns the signs of copying that one command provides. `claimed` is the command's output in
+    /// Returns the evidence of copying found in one command. `claimed` is the command's output in
     /// the hand-in, and `replayed` is its output in the replay.
     package static func marks(
         of command: Transcript.Command, claimed: [String], replayed: [String], exitCode: Int?,
@@ -62,8 +62,8 @@ package struct CopyMark: Sendable, Hashable, Codable {
         if !isAsked {
             marks.append(CopyMark((exitCode ?? 0) == 0 ? .extra : .slip, input))
         }
-        // Record the text that the learner wrote in an editor as evidence of copying, unless the
-        // lab's transcript has the same text.
+        // Use the text that the learner wrote in an editor as a possible sign of copying. Skip it
+        // if the lab's transcript has the same text.
         if command.isEditor {
             let known = lab.transcript.commands.contains {
                 $0.isEditor && $0.output.droppingEmptyEnd == claimed

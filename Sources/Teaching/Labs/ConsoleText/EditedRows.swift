@@ -12,8 +12,8 @@ struct EditedRows {
     /// The cursor's column. After the last character of a full row, it is `width` until the next
     /// character wraps.
     private var column = 0
-    /// The number of cells that may still be filled. This bounds memory, because a short code can
-    /// fill a whole row.
+    /// The number of cells that may still be filled. This limit bounds memory use, because a short
+    /// terminal code can fill a whole row.
     private var spareCells: Int
 
     /// Replays the terminal output `recorded`, starting at the left edge of a window that has
@@ -67,7 +67,7 @@ struct EditedRows {
         return Array(repeating: " ", count: count)
     }
 
-    /// Removes the terminal code at the start of `rest`, which follows an Esc, and applies that code.
+    /// Removes and applies the terminal code at the start of `rest`. `rest` begins just after an Esc.
     private mutating func applyCode(_ rest: inout Substring) {
         let kind = rest.popFirst()
         if kind == "M" { apply("A", count: 1) }

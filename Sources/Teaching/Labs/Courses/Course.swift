@@ -39,7 +39,7 @@ package struct Course: Sendable {
     /// The keys of `course.yaml` that are accepted but have no effect.
     package private(set) var ignoredKeys: [String] = []
 
-    /// The file that makes a folder a course, and names it.
+    /// The name of the file that marks a folder as a course and holds the course's name.
     package static let headFile = "course.yaml"
     private static let keys = ["name", "title"]
     /// A key that a course may have. It is accepted and ignored.
@@ -48,7 +48,7 @@ package struct Course: Sendable {
     /// Opens the course in the folder `path`, without reading its labs. If there is no
     /// `course.yaml`, the course gets the name of its folder.
     ///
-    /// - Parameter formats: Converts the text files to UTF-8, if the folder is a copy that `course add` has stored.
+    /// - Parameter formats: Converts text files to UTF-8. Pass it if the folder is a copy stored by `course add`.
     package init(path: String, formats: (any StoredFormats)? = nil) throws(LabError) {
         folder = LabFolder(confinedTo: path, formats: formats)
         var head: Value = [

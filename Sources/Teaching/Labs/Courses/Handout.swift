@@ -3,7 +3,7 @@ import Transcript
 
 /// The files of a course as learners get them: without solutions, transcripts or routes.
 ///
-/// Each lab keeps its version, so the teacher's course grades the proofs that are made with the handout.
+/// Each lab keeps its version, so proofs made with the handout can be graded against the teacher's course.
 package struct Handout {
     package private(set) var files: [(path: String, bytes: [UInt8])] = []
 

@@ -152,7 +152,7 @@ extension LabLibrary {
         return (library, below.map(course.name(of:)), problems)
     }
 
-    /// Returns the path of the lab with the number or name `word`. The lab is looked up in the
+    /// Returns the path of the lab whose number or name is `word`. The lab is looked up in the
     /// course that contains `path`.
     package func folder(ofLab word: String, around path: String) -> String? {
         guard let root = Course.root(around: path),

@@ -4,7 +4,7 @@ import FoundationEssentials
 import Session
 import UserFiles
 
-/// An exercise that starts from a point that a teacher has saved from a learner's session.
+/// An exercise that starts from a point in a learner's session. A teacher chooses and saves that point.
 ///
 /// Each attempt first replays the saved session, which restores the cluster. The exercise's folder
 /// has `moment.json`, and the session in `moment.session`.

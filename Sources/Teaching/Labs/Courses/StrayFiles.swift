@@ -9,8 +9,8 @@ package enum StrayFiles {
     ]
     /// The prefixes of macOS attribute files and of Emacs lock files.
     private static let prefixes = ["._", ".#"]
-    /// The suffixes of editors' backup and swap files, compiled Python, Windows download markers in
-    /// WSL, and the files that dpkg and rpm keep during an upgrade.
+    /// The suffixes of editors' backup and swap files, compiled Python files, Windows download
+    /// markers (seen in WSL), and the files that dpkg and rpm keep during an upgrade.
     private static let suffixes = [
         "~", ".swp", ".swo", ".kate-swp", ".pyc", ":Zone.Identifier", ".dpkg-new", ".dpkg-old",
         ".dpkg-tmp", ".rpmnew", ".rpmsave",

@@ -1,6 +1,6 @@
 import Simulation
 
-/// The commands that reached no goal of the open step, and may count for later steps.
+/// The commands that reached no goal of the open step. They may still reach the goals of later steps.
 ///
 /// An output describes the cluster only at the time of its command. The backlog therefore drops its
 /// commands when the learner makes a change that a step asks for.
@@ -11,9 +11,9 @@ struct Backlog {
 
     /// Drops the stored commands, because `change` has made their output out of date.
     ///
-    /// Two kinds of command are kept, because they may belong to a later step: shell settings and
-    /// running watches (`isLasting`), and commands that changed the cluster on the same command
-    /// line as `change`.
+    /// Some commands are kept, because they may belong to a later step. Shell settings and running
+    /// watches are kept (`isLasting`). A command is also kept if it changed the cluster and was
+    /// typed on the same line as `change`.
     mutating func outdate(by change: CommandExecution? = nil) {
         executions = executions.filter {
             $0.isLasting
@@ -23,16 +23,16 @@ struct Backlog {
     }
 
     mutating func add(_ execution: CommandExecution) {
-        // Ignore silent file access. Otherwise a background job that keeps writing to a file would
-        // push the learner's commands out of the limited list.
+        // Ignore a command that only reads or writes files and prints nothing. Otherwise a background job
+        // that keeps writing to a file would push the learner's commands out of the limited list.
         if execution.output.isEmpty, execution.record.effects.allSatisfy(\.action.isReadOrWrite) {
             return
         }
         executions = (executions + [execution]).suffix(Self.mostExecutions)
     }
 
-    /// Passes each stored command to `see`, which returns whether the command counts for the newly
-    /// opened step. A command that counts is removed from the backlog.
+    /// Passes each stored command to `see`, which returns whether the command contributes to the
+    /// newly opened step. If so, the command is removed from the backlog.
     mutating func offer(toStepWithStates hasStates: Bool, _ see: (CommandExecution) -> Bool) {
         if hasStates {
             let looks = executions.prefix { !$0.record.mayHaveChangedCluster }

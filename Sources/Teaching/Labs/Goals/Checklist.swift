@@ -32,7 +32,7 @@ package struct Checklist {
     package enum Topic: Equatable {
         /// An object's health, as in `pod/web is Running`, or a field below `status`.
         case health
-        /// The output of a command, which names no object.
+        /// A command's output. Such a goal names no object.
         case command
         case other
 
@@ -127,7 +127,7 @@ package struct Checklist {
         return open.first(where: \.isGuard) ?? open.first
     }
 
-    /// The names of the conditions that had to keep holding and that the learner has broken.
+    /// The names of the guards that the learner has broken. A guard is a condition that must keep holding.
     package var brokenGuards: [String] { items.filter { $0.isGuard && !$0.isMet }.map(\.name) }
 
     /// The number of goals before the first unmet goal.
@@ -186,9 +186,9 @@ extension Checklist.Gap {
         self.init(state, of: step, reason: reason, texts)
         topic = Checklist.Topic(state)
         remedy = state.isGuard ? texts.mayUndo : nil
-        // Describe what was found instead, except for a command in a step that is judged only on
-        // `check`. Such a command prints the results of several tests at once. That output would
-        // not help the learner.
+        // Describe what was found instead. Skip this if the goal runs a command and its step is
+        // judged only on `check`. Such a command prints the results of several tests at once. That
+        // output would not help the learner.
         if state.command.isEmpty || !step.isJudgedOnRequest {
             instead = texts.instead(of: state, found: found, in: view)
         }

@@ -88,18 +88,18 @@ struct CommandExecution {
             }
     }
 
-    /// Returns the IDs of the program runs that caused the effects with the indices `places`. A run
-    /// is left out if it matches `source` but does not print what `source` returns.
+    /// Returns the IDs of the program runs that caused the effects at the indices `places`. A run
+    /// that matches the pattern `source` is still left out if it did not print the requested data.
     func answers(at places: [Int], to source: EffectPattern) -> [Int] {
         places.map { record.sequence[$0] }.filter { effect in
             switch effect.action {
-            // Do not count the request with which `kubectl logs` or `kubectl exec` finds the pod's
+            // Ignore the request that `kubectl logs` or `kubectl exec` sends to find the pod's
             // container. These commands do not print the pod.
             case .request(let request):
                 !["exec", "logs", "attach", "cp"].contains(effect.subcommand)
                     || request.resource.contains("/") || request.refusedBy != nil
             // A shell only forwards the output of other programs, and `echo` only repeats typed
-            // text. Count the shell or `echo` only if `source` has a condition that names it.
+            // text. Include the shell or `echo` only if a condition in `source` names the program.
             case .run(let run):
                 source.namesProgram
                     || run.kind != .launches
@@ -147,8 +147,8 @@ extension CommandRecord {
         return passed.text { $0.writer.map(runs.contains) == true }
     }
 
-    /// Returns the output of the programs that follow in the pipeline after the program with
-    /// `effect`, such as `grep`. If those programs printed nothing, returns the unfiltered output.
+    /// Returns the output of the program that caused `effect`, after it has passed through filters
+    /// such as `grep`. If the filters printed nothing, returns the unfiltered output.
     func filteredOutput(with effect: Effect) -> String {
         let runs = runs(with: effect)
         let filtered = passed.text { source in

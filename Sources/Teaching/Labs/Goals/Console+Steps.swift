@@ -2,7 +2,7 @@ package import Phrases
 import Session
 import Transcript
 
-/// How long a replay lets the cluster run until the cluster satisfies a step's goals.
+/// How long a replay waits for the cluster to satisfy a step's goals.
 package enum Patience {
     case none
     /// Waits only for the goals that the lab marks with `wait until`.
@@ -13,8 +13,8 @@ package enum Patience {
 }
 
 extension Console {
-    /// Waits as long as `patience` allows for each cluster condition of `step`. Returns why the
-    /// first unmet condition does not hold, or nil if all conditions hold.
+    /// Waits for each cluster condition of `step`, for as long as `patience` allows. Returns why
+    /// the first unmet condition does not hold, or nil if all conditions hold.
     package func unmetState(of step: Lab.Step, patience: Patience) -> Phrase? {
         for state in step.states {
             let written = step.waits.first { $0.condition == state }?.limit

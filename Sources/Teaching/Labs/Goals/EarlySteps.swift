@@ -49,8 +49,8 @@ struct EarlySteps {
         entries.sort { $0.index < $1.index }
     }
 
-    /// Checks a command against the tracked steps in order, and stops at the first step for which
-    /// the command counts.
+    /// Checks a command against the tracked steps in order, and stops at the first step to which
+    /// the command contributes.
     mutating func observe(
         _ command: Transcript.Command?, _ result: ConsoleResult, written: [String],
         in view: any ClusterView
@@ -80,7 +80,7 @@ struct EarlySteps {
         return true
     }
 
-    /// Runs the tests of each step in `untested` once all the steps in its `depends:` line are in `reached`.
+    /// Runs the tests of each step in `untested` whose `depends:` steps are all finished (listed in `reached`).
     mutating func catchUpOnTests(after reached: [Int], of lab: Lab, in view: any ClusterView) {
         for index in untested.sorted() {
             guard let step = lab.step(at: index), !step.dependsOnStep(besides: reached, of: lab),

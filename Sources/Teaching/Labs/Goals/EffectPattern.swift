@@ -221,8 +221,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             }
     }
 
-    /// Describes an effect that almost matched the pattern. The effect differed in only one field,
-    /// or only had values that the pattern excludes with `!=`.
+    /// Describes an effect that almost matched the pattern. Either just one field differed, or the
+    /// effect failed only the pattern's `!=` conditions.
     struct NearMiss {
         let wanted: Condition
         let found: Condition
@@ -252,8 +252,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             .fits(wildcard: pattern.replacing(#"\*"#, with: standIn))
     }
 
-    /// Matches the pattern against the effects of `record` whose indices are in `within`.
-    /// References get their current values from `view`.
+    /// Matches the pattern against the effects in `record`, considering only the indices in
+    /// `within`. References get their current values from `view`.
     func match(_ record: CommandRecord, within: Range<Int> = 0..<Int.max, in view: any ClusterView)
         -> Match
     {
@@ -348,7 +348,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             case .http(let request): fields(of: request)
             case .etcd(let method, let key, let value, let endpoint, let outcome):
                 [
-                    // Write the zero byte that etcdctl sends for the empty prefix as `\0`.
+                    // etcdctl sends a zero byte for an empty prefix. Show that byte as `\0`.
                     .method: method, .key: key == "\0" ? #"\0"# : key, .value: value,
                     .endpoint: endpoint,
                     .outcome: outcome.rawValue,

@@ -34,8 +34,8 @@ package struct Fact: Hashable, Sendable {
     /// rest come from `or:` lines.
     package var signs: [Sign]
     /// The goal's `from:` lines, which say where the value must come from. For example, with
-    /// `from: request resource=secrets`, only a program that has requested a Secret can supply the
-    /// value. If the list is empty, any text that the learner has not typed can supply the value.
+    /// `from: request resource=secrets`, only a program that has requested a Secret can supply the value. If
+    /// the list is empty, the value may come from any text that the learner has not typed.
     ///
     /// If the goal is an effect, the process that causes the effect must also match a `from:` line.
     package var sources: [EffectPattern] = []
@@ -50,8 +50,8 @@ package struct Fact: Hashable, Sendable {
     package var rivals: [String] = []
     /// Whether this goal counts only after all earlier goals of the step are reached.
     package var isOrdered = false
-    /// The goal's `until:` lines. If a command has one of these effects, the learner must reach the
-    /// goal again, unless all later facts of the step are already reached.
+    /// The goal's `until:` lines. An effect that matches one of them reopens the goal, but only
+    /// while a later fact of the step is still unreached.
     package var ends: [EffectPattern] = []
 
     package init(_ text: String) { signs = [.seen(text)] }

@@ -17,8 +17,8 @@ extension FactSheet {
     struct Entry {
         let fact: Fact
         var isOpen = true
-        /// Why the learner must reach this goal again after having reached it; nil in any other
-        /// case.
+        /// Why the learner must reach this goal again after having reached it; nil if that is not
+        /// the case.
         private(set) var lapse: Lapse?
         /// The IDs of the program runs that matched one of the goal's `from:` lines; nil until a
         /// command has matched.
@@ -44,8 +44,8 @@ extension FactSheet {
         /// The IDs of the program runs that reached the goal, if the goal has the condition `running=true`.
         /// When all these programs have ended, the learner must reach the goal again.
         private(set) var jobs: Set<Int>?
-        /// How the latest near miss differed from the required effect (`nearEffect`), and from the
-        /// first `from:` line (`nearSource`). A near miss is a command that almost matched.
+        /// How the latest near miss differed from the required effect. A near miss is a command that almost
+        /// matched. `nearSource` holds the corresponding difference from the first `from:` line.
         var nearEffect: EffectPattern.NearMiss?
         var nearSource: EffectPattern.NearMiss?
 
@@ -68,7 +68,7 @@ extension FactSheet {
         /// value.
         var isReceived: Bool { !received.isEmpty }
 
-        /// Whether `answer` with the right value would reach the fact.
+        /// Whether the learner can now reach the goal by typing the right value with `answer`.
         var isAnswerable: Bool { isOpen && !fact.values.isEmpty && (isReceived || mayHaveReceived) }
 
         /// The IDs of the program runs whose output may supply the expected value.
@@ -98,8 +98,8 @@ extension FactSheet {
             }
         }
 
-        /// Checks the goal against the output of `execution`, and against those effects of
-        /// the command whose indices are in `within`.
+        /// Checks the goal against the output and the effects of `execution`. Only effects with an
+        /// index in `within` are considered.
         mutating func see(
             _ execution: CommandExecution, within: Range<Int>, asksForAnswers: Bool,
             _ typed: TypedText,
@@ -164,8 +164,8 @@ extension FactSheet {
                 view)
             for value in values where !received.contains(value) {
                 if askedRuns != nil, !mayHaveReceived { mayHaveReceived = reply.mayHave(value) }
-                // If the goal has no `from:` line, the value may come from any file, except from a
-                // file into which the learner has typed the value.
+                // If the goal has no `from:` line, the value may come from any file into which the
+                // learner has not typed it.
                 let isOwnText =
                     fact.sources.isEmpty && !execution.record.hasUsedNetwork
                     && typed.explains(value, execution.input, execution.record)
@@ -202,8 +202,8 @@ extension FactSheet {
             return exchange(&hasAskedForAnswer, with: true) ? .nothing : .inLongOutput
         }
 
-        /// Searches the command's output for the expected text of a goal that has no `from:` line.
-        /// The text does not count if it only repeats what the learner has typed.
+        /// For a goal without a `from:` line, searches the command's output for the expected text.
+        /// The text is ignored if it only repeats what the learner has typed.
         private func look(
             forWords text: String, in execution: CommandExecution, at place: Int,
             _ typed: TypedText, _ view: any ClusterView

@@ -4,9 +4,9 @@ import Transcript
 
 /// Tracks a step's facts, which are the goals to see a value or to cause an effect.
 ///
-/// Each `Entry` checks one fact. The sheet decides in which order the facts may count.
+/// Each `Entry` checks one fact. The sheet decides in which order the facts may be reached.
 struct FactSheet {
-    /// Why the learner must reach a goal again after having reached it.
+    /// Why a goal that was already reached must be reached again.
     enum Lapse {
         case command(String)
         case jobEnded
@@ -47,8 +47,8 @@ struct FactSheet {
         let before = entries
         var counts = false
         var rest: Int? = 0
-        // An effect that matches an `until:` line makes a reached goal open again. The loop then
-        // checks the command's remaining effects as if they were a new command.
+        // An effect that matches an `until:` line reopens a reached goal. The loop then checks the
+        // command's remaining effects as if they were a new command.
         while let start = rest {
             let ends = see(execution, from: start, typed, view)
             counts =
@@ -75,8 +75,7 @@ struct FactSheet {
         _ execution: CommandExecution, from start: Int, _ typed: TypedText, _ view: any ClusterView
     ) -> [(index: Int, end: Int)] {
         // The range of effects that may reach an ordered goal. The range starts at the effect that
-        // reached the earlier goals, and ends at the first effect that makes one of those goals
-        // open again.
+        // reached the earlier goals, and ends at the first effect that reopens one of those goals.
         var due = start..<Int.max
         var ends: [(index: Int, end: Int)] = []
         for (index, fact) in entries.map(\.fact).enumerated() {
@@ -119,8 +118,8 @@ struct FactSheet {
         return nil
     }
 
-    /// Whether `fact` can count now. If `fact` is ordered, all earlier goals of the step must be
-    /// reached first. For an earlier goal that asks for a value, it is enough that a program has
+    /// Whether `fact` can be reached now. If `fact` is ordered, all earlier goals of the step must
+    /// be reached first. For an earlier goal that asks for a value, it is enough that a program has
     /// returned the value.
     private func isDue(_ fact: Fact, holds: (StateCondition) -> Bool) -> Bool {
         guard fact.isOrdered, let step else { return true }
@@ -135,8 +134,8 @@ struct FactSheet {
 
     private func entry(of fact: Fact) -> Entry? { entries.first { $0.fact == fact } }
 
-    /// Remembers a command from an earlier step whose output the learner can still use, because the
-    /// command saved its output or started a background job.
+    /// Remembers a command from an earlier step. The learner can still use the command's output,
+    /// because the command saved that output or started a background job.
     mutating func recall(_ execution: CommandExecution, in view: any ClusterView) {
         for index in entries.indices { entries[index].recall(execution, in: view) }
     }
@@ -174,7 +173,7 @@ struct FactSheet {
         }
     }
 
-    /// Whether `answer` with the right value would reach a fact now.
+    /// Whether the learner can now reach a fact by typing the right value with `answer`.
     var offersAnswer: Bool { entries.contains(where: \.isAnswerable) }
 
     /// The expected values that have appeared only in a long output, and that the learner must

@@ -3,8 +3,8 @@ import Encoding
 import Simulation
 
 /// Flattens an object or a request body into `PATH=VALUE` lines, such as
-/// `metadata.labels.tier=demo`. A goal can then match a field however the learner has set that
-/// field.
+/// `metadata.labels.tier=demo`. A goal can then match a field regardless of how the learner has set
+/// it.
 enum FieldList {
     /// Returns the fields that `write` has changed. A removed field has an empty value, as in
     /// `data.price=`.

@@ -39,11 +39,10 @@ package struct Goal: Hashable, Sendable {
     /// The advice that `check` prints while the goal is not met. `{found}` is replaced by the
     /// actual value.
     package var advice: String?
-    /// How long a replay lets the cluster run until the goal's condition holds; nil if the replay
-    /// does not wait.
+    /// How long a replay waits for the goal's condition to hold; nil if the replay does not wait.
     package var waitLimit: Duration?
     package var fallback: Fallback?
-    /// If not nil, the goal must still hold at the lab's end, unless one of the listed steps has failed.
+    /// If not nil, the goal must still hold at the lab's end. It is waived if one of the listed steps has failed.
     package var excusingSteps: [String]?
     /// Whether the goal is on the step's checklist. `check` mentions an unlisted goal only while
     /// the goal is not met.
@@ -56,7 +55,7 @@ package struct Goal: Hashable, Sendable {
 
     package var state: StateCondition? { if case .state(let state) = rule { state } else { nil } }
 
-    /// The text of the puzzle, if the goal is that the learner's program survives that puzzle.
+    /// If the goal requires the learner's program to survive a puzzle, the text of that puzzle.
     var hunt: String? { if case .puzzle(.survives, let text)? = state?.test { text } else { nil } }
 
     package var fact: Fact? { if case .fact(let fact) = rule { fact } else { nil } }

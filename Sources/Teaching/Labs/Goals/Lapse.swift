@@ -11,9 +11,9 @@ package struct Lapse: Equatable, Sendable {
 
     /// Checks the `lasts:` goals of the finished steps, and returns the first broken goal of each step.
     ///
-    /// A goal is skipped if a step in its `lasts: unless` line is unfinished or broken, because that
-    /// step may be the cause. Tests are checked last, when the other broken steps are known. For a
-    /// test that has never passed, the step's `depends:` line is used instead of `lasts: unless`.
+    /// A goal is skipped if a step in its `lasts: unless` line is unfinished or broken, because that step may
+    /// be the cause. Tests are checked last, after all other broken steps have been found. For a test that
+    /// has never passed, the step's `depends:` line is used instead of `lasts: unless`.
     package static func all(of scorecard: Scorecard, _ texts: Texts, in view: any ClusterView)
         -> [Lapse]
     {

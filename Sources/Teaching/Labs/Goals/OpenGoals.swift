@@ -4,8 +4,7 @@ import Transcript
 
 /// Describes the unmet goals of a step without revealing the commands that meet them.
 package struct OpenGoals {
-    /// The number of the step's goals, without the guards (conditions that must merely keep
-    /// holding).
+    /// The number of the step's goals, excluding guards (conditions that must stay true).
     package let count: Int
     /// The number of goals that are reached.
     package let reached: Int
@@ -40,7 +39,7 @@ package struct OpenGoals {
 
     /// Checks the cluster conditions of `step` in `view`.
     ///
-    /// - Parameter facts: The goals to see a value or to cause an effect that are not reached yet.
+    /// - Parameter facts: The unreached goals that require seeing a value or causing an effect.
     /// - Parameter allFacts: The number of such goals in the step, reached or not.
     /// - Parameter prefersAdvice: Whether `sentences` has the goals' advice instead of their names.
     /// - Parameter gap: Returns why one of `facts` is not reached, or why a `Guard` is broken.

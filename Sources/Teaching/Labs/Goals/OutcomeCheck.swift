@@ -31,7 +31,7 @@ package struct OutcomeCheck {
     /// The maximum number of unsupported features that are listed after a verify script has failed.
     private static let mostGaps = 5
 
-    /// The reason why the step's script reports the step as not done.
+    /// Why the step is not done, according to the script that judges the step.
     struct Failure {
         /// The explanation for a learner.
         let lines: [String]
@@ -202,7 +202,7 @@ package struct OutcomeCheck {
     }
 
     /// Judges each goal separately, for partial credit. The step's `trial:` script runs only if at
-    /// least one goal holds and the learner has broken no condition that must keep holding.
+    /// least one goal holds and every guard (a condition that must stay true) is intact.
     package func marks(in view: any ClusterView) -> Marks {
         let goals = step.states.filter { !$0.isGuard }
         var unmet = unmetStateAfterWaiting(in: view) == nil ? [:] : unmetStates(in: view)

@@ -3,8 +3,8 @@ import Session
 import Simulation
 import Transcript
 
-/// The text that a command's programs have returned, for the programs that match a goal's `from:`
-/// lines. The text does not have to appear on the screen.
+/// The text that programs have returned during one command. Only programs that match a goal's `from:`
+/// lines are included. The text does not have to appear on the screen.
 ///
 /// The reply also includes the output of programs that processed the text, such as `wc` or
 /// `openssl x509`. The reply excludes the output of a program that had the expected value in its

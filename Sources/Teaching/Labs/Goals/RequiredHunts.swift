@@ -5,8 +5,8 @@ package import Session
 package struct RequiredHunts: Sendable, Hashable {
     /// The texts of the puzzles that the step's goals name.
     package let own: [String]
-    /// The hunts of the earlier steps. The last step that has hunts repeats these, because the
-    /// program has changed since.
+    /// The hunts of the earlier steps. The last step with hunts repeats them, because the program
+    /// has changed in the meantime.
     let earlier: [String]
 
     /// Plays the hunts until one fails. Returns nil if the step needs none.

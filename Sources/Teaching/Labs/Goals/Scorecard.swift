@@ -28,8 +28,7 @@ package struct Scorecard {
     package let lab: Lab
     /// The index of the open step; the number of steps once the lab is done.
     package private(set) var stepIndex = 0
-    /// The open step's goals to see a value or to cause an effect that the learner has not reached
-    /// yet.
+    /// The open step's unreached goals that require seeing a value or causing an effect.
     package var openFacts: [Fact] { sheet.open }
     /// Whether the last command showed an expected text only because the learner had typed that
     /// text, as with `echo`.
@@ -43,8 +42,8 @@ package struct Scorecard {
     private var earlySteps = EarlySteps()
     /// The indices of the steps that have ended although their goals were not reached.
     private var givenUp: Set<Int> = []
-    /// For each unfinished step, the result with the most reached goals, or the latest such result in a tie. Feedback
-    /// uses this result, because work on a later step may overwrite what the learner had done correctly.
+    /// For each unfinished step, the result in which the most goals were reached. In a tie, the latest result wins.
+    /// Feedback uses this result, because work on a later step may overwrite what the learner had done correctly.
     private var closestAttempts: [Int: OpenGoals] = [:]
     /// The rest of a command line such as `a; b`, if the open step was already done after `a`.
     private var midLine: MidLine?
@@ -61,8 +60,8 @@ package struct Scorecard {
     package private(set) var failedSetUp: String?
     /// The results of the steps' set-up scripts since the last call of `takeOpeningLines`.
     private var openings: [Opening] = []
-    /// The messages that say where an output showed an expected value and that are not printed yet,
-    /// by finished step index.
+    /// The unprinted messages about where an output showed an expected value, keyed by the index of
+    /// the finished step.
     private var foundValues: [Int: [FoundValue]] = [:]
     private let asksForAnswers: Bool
 
@@ -72,8 +71,8 @@ package struct Scorecard {
         /// The text that the learner had typed before the commands in `rest`.
         var typed: TypedText
 
-        /// Returns the cluster as it was before the commands in `rest` first wrote an object; nil
-        /// if those commands wrote no object.
+        /// Returns the cluster's state just before the first object write by a command in `rest`;
+        /// nil if those commands wrote no object.
         func cluster(in view: any ClusterView) -> (any ClusterView)? {
             rest.flatMap(\.record.writes).min().flatMap(view.before)
         }
@@ -218,13 +217,13 @@ package struct Scorecard {
         if execution.hasSaved || execution.isLasting {
             lastingExecutions = (lastingExecutions + [execution]).suffix(Backlog.mostExecutions)
         }
-        // If the command may have made a change that the step asks for, drop the stored commands,
-        // because their output is out of date.
+        // Drop the stored commands if this command may have made a change that the step asks for.
+        // Their output is then out of date.
         let isWork = execution.record.mayHaveChangedCluster && (counts || step.hasStatesToReach)
         if isWork { backlog.outdate(by: execution) }
-        // Keep an unused command for later steps. A change that may serve the open step is kept
-        // only if the step needs no more facts, or if the command has a lasting effect, such as a
-        // watch.
+        // Keep an unused command for later steps. A command that may have made a change for the
+        // open step is kept only in two cases: the step needs no more facts, or the command has a
+        // lasting effect, such as a watch.
         if !counts, !isWork || waitsForStates || execution.isLasting { backlog.add(execution) }
         // If the command has reached a goal, keep only its shell settings, such as exported variables.
         if counts, let settings = execution.settings { backlog.add(settings) }
@@ -256,8 +255,8 @@ package struct Scorecard {
         sheet.valuesInLongOutput(in: view)
     }
 
-    /// Removes and returns the messages that say where an output showed an expected value of the
-    /// step with the index `place`.
+    /// Removes and returns the messages for the step at the index `place`. Each message says where
+    /// an output showed an expected value.
     package mutating func takeFoundValues(ofStep place: Int) -> [FoundValue] {
         place == stepIndex
             ? exchange(&sheet.foundValues, with: []) : foundValues.removeValue(forKey: place) ?? []
@@ -296,8 +295,8 @@ package struct Scorecard {
             }
     }
 
-    /// Returns the advice from those `blocked` lines of the open step whose conditions hold now. A
-    /// `blocked` line describes a state of the cluster that makes the step impossible.
+    /// Returns the advice from each of the open step's `blocked` lines whose condition holds now. A
+    /// `blocked` line describes a cluster state that makes the step impossible.
     package func obstacles(in view: any ClusterView) -> [String] {
         step?.obstacles.filter { $0.condition?.fits(view.holds) == true }.map(\.text) ?? []
     }
@@ -422,7 +421,7 @@ package struct Scorecard {
     /// The indices of the finished steps whose tests have not passed yet.
     var untestedSteps: Set<Int> { earlySteps.untested }
 
-    /// Updates `closestAttempts`. `goals` are those of the open step.
+    /// Updates `closestAttempts`. `goals` is the current result of the open step.
     private mutating func noteAttempts(_ goals: OpenGoals, _ texts: Texts, in view: any ClusterView)
     {
         let steps = lab.steps

@@ -5,8 +5,8 @@ struct Shortfall {
     enum Cause {
         /// The goal refers to an object or field that does not exist in the cluster.
         case noValue(FieldReference)
-        /// The goal counts only after an earlier goal, and the learner has not reached that earlier
-        /// goal.
+        /// The goal can be reached only after an earlier goal, and the learner has not reached that
+        /// earlier goal.
         case notDue
         /// The learner had reached the goal, but a later command has undone it or a required job
         /// has ended.
@@ -41,8 +41,8 @@ struct Shortfall {
         case .notDone:
             let near = fact.isEffect ? nearEffect : nearSource
             gap.instead = near.flatMap(texts.sentence)
-            // Name the required pod or host, unless the learner's command ran there and differed
-            // only in another field.
+            // Name the required pod or host. Omit it if the learner's command already ran there and
+            // differed only in another field.
             if near.map({ [.pod, .container, .from].contains($0.wanted.field) }) != false {
                 gap.subject = fact.place.map { .place($0) }
             }

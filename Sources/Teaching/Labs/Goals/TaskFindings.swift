@@ -2,8 +2,8 @@ package import Session
 
 /// The result of checking the cluster of a task that is under review.
 package struct TaskFindings {
-    /// For a task that asks the learner to build something: all goals, and the violated conditions
-    /// that had to stay true.
+    /// For a task that asks the learner to build something: all goals, plus each guard (a condition
+    /// that must stay true) that the learner has broken.
     package private(set) var items: [Checklist.Item] = []
     /// For a task that asks the learner to repair something: descriptions of what still does not
     /// work.

@@ -129,7 +129,7 @@ extension Texts {
         Phrase("An output should have shown that, but none has.", "应当有输出显示这一项，但没有。")[language]
     }
 
-    /// The feedback on a step that waits for the unfinished step `number`.
+    /// The feedback on a step that has not opened, because the earlier step `number` is unfinished.
     package func wasNotOpened(before number: Int) -> String {
         Phrase(
             "This work is judged only after step \(number), which is not finished.",

@@ -120,8 +120,8 @@ extension Texts {
             "The \(named(object)) has \(setting).", "\(named(object)) 现在是 \(setting)。")[language]
     }
 
-    /// Returns a sentence that quotes the output of a goal's check command. Returns nil for a bare
-    /// yes or no and for an error message, which would not help the learner.
+    /// Returns a sentence that quotes the output of a goal's check command. Returns nil if the
+    /// output is just "yes", "no" or an error message, because that would not help the learner.
     private func output(_ text: String) -> String? {
         let bare = [StateCondition.nothing, "yes", "no", "没有输出", "是", "否"]
         guard Self.isQuotable(text), !bare.contains(text), !text.lowercased().hasPart("error")

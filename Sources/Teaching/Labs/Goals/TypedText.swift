@@ -1,8 +1,8 @@
 import Encoding
 package import Simulation
 
-/// Remembers the text that a learner has typed, so that an output that only repeats this text
-/// reaches no goal.
+/// Remembers the text that a learner has typed, so that an output cannot reach a goal merely by
+/// repeating this text.
 ///
 /// `CommandRecord` already detects simple cases such as `echo 8192`. This type covers programs that
 /// get typed arguments and also read the cluster or a file:
@@ -38,8 +38,8 @@ package struct TypedText {
         }
     }
 
-    /// Remembers the typed text of a finished command, and the text `written` to files since the
-    /// previous command.
+    /// Remembers the typed text of a finished command. Also remembers `written`, the text that was
+    /// saved in files since the previous command.
     package mutating func add(_ input: [String], _ record: CommandRecord, written: [String]) {
         if record.hasStored {
             // Compute the place only once. `place(of:)` reads all effects, and a shell loop may
@@ -78,7 +78,7 @@ package struct TypedText {
         record.hasUsedNetwork ? .cluster : .machine(record.host)
     }
 
-    /// Returns the typed arguments of those programs in the command that could print their
+    /// Returns the typed arguments of each program in the command, if that program could print its
     /// arguments.
     private static func lines(_ input: [String], _ record: CommandRecord) -> [String] {
         let runs = record.runs

@@ -1,7 +1,7 @@
 import Drills
 package import Phrases
 
-/// What a task of an exam withholds from the learner.
+/// Defines the help that is withheld from the learner during an exam task.
 extension Lab {
     /// The prompt words that this lab refuses, each with the reason.
     package var refusals: [PromptWord: Phrase] {
@@ -19,7 +19,7 @@ extension Lab {
         return [.hint: noHelp, .solution: noHelp, .check: noVerdict, .undo: noUndo, .reset: noUndo]
     }
 
-    /// Why `why` and the scenes are refused in this lab; nil if they are allowed.
+    /// The reason why this lab refuses the `why` command and diagrams; nil if they are allowed.
     package var refusalOfInsight: Phrase? {
         guard isExam else { return nil }
         return Phrase(
@@ -39,8 +39,8 @@ extension Texts {
         Phrase("One solution, from the task's start:", "一种解法（从题目的初始状态开始）：")[language]
     }
 
-    /// Returns a line for each goal, and for each violated condition that had to stay true. Lines
-    /// with the expected and the actual value follow each unmet item.
+    /// Returns a line for each goal and each broken guard (a condition that must stay true). Each
+    /// unmet item is followed by lines with the expected and the actual value.
     package func lines(of findings: TaskFindings) -> [String] {
         findings.items.flatMap { item -> [String] in
             if item.isMet { return [reached(item.name)] }

@@ -2,7 +2,7 @@ import Session
 
 /// Adapts a lab to a real Kubernetes cluster.
 extension Lab {
-    /// Something that a step needs, and that a single namespace of a real cluster does not provide.
+    /// A feature that a step needs, but that is unavailable in a single namespace of a real cluster.
     package enum Need: String, CaseIterable, Sendable {
         case nodes, etcd
         case clusterWrites = "cluster-writes"
@@ -41,8 +41,8 @@ extension Lab {
 
     /// Checks the lab's settings for real clusters.
     ///
-    /// - Throws: If a lab with `real: yes` needs the simulation, or if a lab without `real: yes`
-    ///   has a `needs:` or `real:` line in a step.
+    /// - Throws: If the lab has `real: yes` but needs the simulation. Also throws if a step has a
+    ///   `needs:` or `real:` line although the lab lacks `real: yes`.
     func checkForRealClusters() throws(LabError) {
         guard isForRealClusters else {
             guard

@@ -11,7 +11,7 @@ package struct Lab: Sendable {
     /// The name, such as `03-downward-env`.
     package var name: String
     package var title: String
-    /// The title of the matching section in the teaching text on which the built-in labs are based.
+    /// The built-in labs are based on a teaching text. This is the title of the lab's section in that text.
     package var section: String
     package var seed: UInt64
     package var points: Int
@@ -19,8 +19,8 @@ package struct Lab: Sendable {
     /// The total points of the lab's other known versions. A version is known if it was released or
     /// this user opened it.
     package var knownVersions: [LabVersion: Int] = [:]
-    /// The first release whose versions of this lab are in `knownVersions`. A step that was finished
-    /// in a release before it is trusted with any version. `LabLibrary` sets it with `knownVersions`.
+    /// The first release for which `knownVersions` lists this lab's versions. A step finished before that release is
+    /// trusted regardless of its version. `LabLibrary` sets this property together with `knownVersions`.
     package internal(set) var firstReleaseWithKnownVersions = 0
     /// The seed in the lab's file, if `seed` has been replaced by a learner's personal seed;
     /// otherwise nil.
@@ -124,7 +124,7 @@ package struct Lab: Sendable {
         package var task = ""
         /// The Markdown text that the learner sees once the step is done.
         package var explanation = ""
-        /// The diagram that `draw` without arguments shows in this step and in the following steps.
+        /// The diagram that a plain `draw` command shows during this step and the following steps.
         package var scene: SceneName?
         /// The author's changes to the slides that `demo --page` makes from this step.
         package var lecture = LectureMarks()
@@ -147,7 +147,7 @@ package struct Lab: Sendable {
         /// The names of the steps that the learner must finish before this step; nil means all
         /// earlier steps.
         package var prerequisites: [String]?
-        /// The earlier steps whose mistakes can make this step's tests fail.
+        /// The earlier steps that this step depends on. A mistake in one of them can make this step's tests fail.
         package var dependencies: [String] = []
         /// The conditions that replace the step's tests while a step in `dependencies` is unfinished.
         package var substitutes: [StateCondition] = []
@@ -161,13 +161,13 @@ package struct Lab: Sendable {
         /// The scripts that a Killercoda scenario runs when the step opens.
         package var pages: [PageScripts] = []
         package var checker: Checker?
-        /// In a Killercoda scenario, the solution plus the commands in the text that the author has
-        /// not marked as executable. Empty if there are no such commands.
+        /// In a Killercoda scenario, the solution plus any commands that appear in the text without
+        /// being marked as executable. Empty if there are no such commands.
         package var widerSolution: [ConsoleCommand] = []
         /// The Markdown text with which a Killercoda scenario explains the solution.
         package var solutionText = ""
-        /// The texts in an output that reveal the cause of a drill's fault. Each inner list has the
-        /// alternative texts of one clue.
+        /// The clues: output texts that reveal the cause of a drill's fault. Each inner list has
+        /// the alternative texts of one clue.
         package var clues: [[String]] = []
         /// The step's goals in the order of the lab's file, including the conditions that the
         /// learner must not break.
@@ -350,21 +350,21 @@ package struct Lab: Sendable {
         }
     }
 
-    /// Returns all prose between the previous task and the task at `index`, or all prose after the
-    /// last task.
+    /// Returns all prose between the previous task and the task at `index`. If `index` is past the
+    /// last step, returns the prose after the last task.
     package func prose(before index: Int) -> String {
         Self.joined(prose(aboveQuestionOf: index), prose(belowQuestionOf: index))
     }
 
-    /// Returns the prose before the task at `index` that the learner may see before answering the
-    /// step's quiz question.
+    /// Returns the part of the prose that the learner may see before answering the quiz question of
+    /// the step at `index`. This prose precedes the task.
     package func prose(aboveQuestionOf index: Int) -> String {
         Self.joined(
             index == 0 ? introduction : step(at: index - 1)?.explanation ?? "", lead(of: index))
     }
 
-    /// Returns the prose before the task at `index` that the learner sees only after the step's
-    /// quiz question, because that prose may reveal the answer.
+    /// Returns the prose between the quiz question and the task of the step at `index`. The learner
+    /// sees this prose only after the question, because it may reveal the answer.
     package func prose(belowQuestionOf index: Int) -> String {
         step(at: index)?.instructions ?? summary
     }

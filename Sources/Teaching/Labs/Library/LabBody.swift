@@ -11,7 +11,7 @@ package struct LabSource {
     }
 
     package var text: String
-    /// The path that error messages about `text` name.
+    /// The file's path, for use in error messages about `text`.
     package let path: String
     /// The file `goals.md`, if the lab keeps its goals apart from its text.
     var goals: File?

@@ -5,7 +5,7 @@ import UserFiles
 
 /// Reads the files from which drills are made: `labs/drills`, and a teacher's folder `ownFaults`.
 ///
-/// A teacher may also have a `labs/drills` next to that teacher's labs. If that folder has an
+/// A teacher's own labs may come with another `labs/drills` folder. If that folder has an
 /// `application.txt`, the folder replaces the built-in drills. Otherwise the folder adds to them.
 extension LabLibrary {
     /// Reads all drill files.

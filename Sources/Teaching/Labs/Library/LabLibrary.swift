@@ -19,8 +19,8 @@ package struct LabLibrary: Sendable {
     var addedCoursePaths: [String] = []
     /// The folder of a Killercoda scenario that was opened by its path and is in no course.
     var looseScenario: String?
-    /// The path of a course as the user typed it on the command line; nil if the library knew the
-    /// course already.
+    /// The path of a course as the user typed it on the command line; nil if the library already
+    /// included that course.
     var namedFolder: String?
     package var language: Language
     /// The path of the Markdown file or transcript of a single lab that was opened by its path.
@@ -66,8 +66,8 @@ package struct LabLibrary: Sendable {
             RealFile(place + "/" + name).exists
         }
         let real = RealFile(executable).absolutePath
-        // Look in the installation's `share` folder, and in the resources folder that SwiftPM
-        // creates next to the executable if Kubarium is built as a dependency.
+        // Look in the installation's `share` folder. Also look in the resources folder next to the
+        // executable, which SwiftPM creates if Kubarium is built as a dependency.
         let folder = RealFile(real).parent
         let installed =
             parents(of: real) + [
@@ -316,8 +316,8 @@ package struct LabLibrary: Sendable {
         !name.hasPrefix("lab.md") && !name.hasPrefix("lab.zh.md") && !("/" + name).hasPart("/.")
     }
 
-    /// Returns the content of the cluster profile `name`. The profile comes from the lab's folder
-    /// `head` if it exists there, and otherwise from the built-in profiles.
+    /// Returns the content of the cluster profile `name`. Looks in the lab's folder `head` first,
+    /// and then among the built-in profiles.
     private func profile(_ name: String, beside head: String, in folder: LabFolder) -> [UInt8]? {
         name.contains("/") ? nil : (try? folder.textBytes(head + name)) ?? profile(name)
     }

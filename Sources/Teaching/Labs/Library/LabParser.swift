@@ -89,7 +89,7 @@ package struct LabParser {
 }
 
 extension LabParser {
-    /// In the last step that has hunts, adds the hunts of all earlier steps.
+    /// Adds the hunts of all earlier steps to the last step that has hunts.
     fileprivate static func repeatHunts(in blocks: inout ArraySlice<Lab.Block>) {
         let steps = blocks.indices.compactMap { index -> (index: Int, step: Lab.Step)? in
             if case .step(let step) = blocks[index], !step.hunts.isEmpty {

@@ -27,7 +27,7 @@ import Transcript
 /// with two spaces continues the command on the previous line.
 package struct StepParser {
     package internal(set) var step: Lab.Step
-    /// The parts of the parsed lines that affect a replay, without the texts for the learner. The
+    /// The parts of the parsed lines that affect a replay. Texts for the learner are left out. The
     /// lab's version is computed from these parts.
     package private(set) var judgedLines: [String] = []
     /// The file from which the next line comes.
@@ -115,7 +115,7 @@ package struct StepParser {
         }
     }
 
-    /// Returns the part of the line just parsed that affects a replay; nil if no part does.
+    /// Returns the replay-relevant part of the line that was just parsed; nil if no part affects a replay.
     private func judgedPart(of text: String) -> String? {
         let word = String(text.prefix { $0 != " " && $0 != ":" })
         let condition: Lab.HintCondition?

@@ -8,10 +8,10 @@ package protocol StoredFormats: Sendable {
     /// Reads a file's content; nil if the file cannot be read.
     typealias Reader = @Sendable () -> [UInt8]?
 
-    /// The first release whose versions of labs are known.
+    /// The first release for which the lab versions are known.
     var firstReleaseWithKnownVersions: Int { get }
 
-    /// Whether the release that wrote the session or proof `text` had no seals.
+    /// Whether the session or proof `text` was written by a release from before seals existed.
     func predatesSeals(_ text: String) -> Bool
 
     /// Reads a saved session or a proof.
@@ -30,10 +30,10 @@ package protocol StoredFormats: Sendable {
     /// Returns the stored JSON record of exams, with any missing members added.
     func examRecord(_ json: [UInt8]) -> [UInt8]
 
-    /// Finds the files of attempts that are in `state` but outside its folder `attempts`.
-    /// The keys are the lab's name, and then the name that the file would have in `attempts`.
+    /// Finds the files of attempts that are in `state` but outside its folder `attempts`. The outer
+    /// key is the lab's name, and the inner key is the name that the file would have in `attempts`.
     func attemptFiles(in state: PrivateFolder) -> [String: [String: Reader]]
 
-    /// Makes those files private. Returns the names of the entries of `state` that hold them.
+    /// Restricts access to the files from `attemptFiles(in:)`. Returns the names of the `state` entries that hold them.
     func protectAttemptFiles(in state: PrivateFolder) -> [String]
 }

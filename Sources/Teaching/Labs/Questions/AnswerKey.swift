@@ -29,9 +29,9 @@ package struct AnswerKey: Sendable {
     package private(set) var right: [String]
     /// For each common mistake that the question lists, the answers that indicate the mistake.
     package private(set) var wrong: [[String]]
-    /// A sample answer, from which `form` decides whether the question expects a number, yes or no,
-    /// or other text. Only the first spelling of an answer is used, because `403 | forbidden` mixes
-    /// kinds.
+    /// A sample answer. `form` uses the sample to decide whether the question expects a number, yes
+    /// or no, or other text. Only the first spelling of an answer is used, because spellings can be
+    /// of different kinds, as in `403 | forbidden`.
     private var model: String?
 
     /// Creates the key for `question`, with the values that the cluster in `view` has now.
@@ -74,8 +74,8 @@ package struct AnswerKey: Sendable {
     package func judge(_ given: String) -> Judgement {
         guard let fits = reading(of: TypedAnswer(given)) else { return .unclear }
         let meant = Set(groups.indices.filter { groups[$0].contains(where: fits) })
-        // If the right answer and a mistake have the same value in this cluster, the answer is
-        // right.
+        // If the right answer and a mistake have the same value in this cluster, accept the
+        // learner's answer.
         if meant.contains(0) { return .right }
         return .wrong(mistake: meant.min().map { $0 - 1 })
     }

@@ -27,8 +27,8 @@ package struct Quiz {
     /// - Invariant: An entry never changes.
     package private(set) var results: [String: Bool] = [:]
 
-    /// The names of the questions to which the learner has given a wrong answer. Unlike in `results`,
-    /// a skipped prediction does not count as wrong.
+    /// The names of the questions that the learner has answered wrongly. A skipped prediction is
+    /// not included here, although `results` records it as wrong.
     package private(set) var mistaken: Set<String> = []
 
     /// Kubarium's last reply to the learner's answer, by the question's index.
@@ -55,8 +55,8 @@ package struct Quiz {
         states = questions.map { _ in .unasked }
     }
 
-    /// Replaces the questions with their translations in `others`. Does nothing if `others` have
-    /// different names.
+    /// Replaces the questions with their translations in `others`. Does nothing if the names in
+    /// `others` differ from those of the current questions.
     package mutating func reword(_ others: [LabQuestion]) {
         guard others.map(\.name) == questions.map(\.name) else { return }
         questions = others
@@ -125,7 +125,7 @@ package struct Quiz {
         states.contains { if case .predicted = $0 { true } else { false } }
     }
 
-    /// The indices of the open questions that the learner has never answered. An answer to these
+    /// The indices of the open questions that the learner has never answered. Answering one of them
     /// still affects the score.
     package var counting: [Int] {
         open.filter { results[questions[$0].name] == nil }
@@ -139,7 +139,7 @@ package struct Quiz {
         current = index
     }
 
-    /// Returns the lines that show the open question before the step with the index `place`.
+    /// If the step at the index `place` has an open question, returns the lines that show the question.
     package func text(before place: Int, _ texts: Texts) -> [String] {
         questions.firstIndex { $0.place == place }.map { text(of: $0, texts) } ?? []
     }
@@ -186,8 +186,8 @@ package struct Quiz {
         return lines
     }
 
-    /// Returns the index of the only open yes-or-no question, if `value` is yes or no and does not
-    /// fit the current question. Otherwise returns nil.
+    /// Returns the index of the only open yes-or-no question, if `value` means yes or no but does
+    /// not fit the current question. Otherwise returns nil.
     private func earlierQuestion(for value: String) -> Int? {
         let keys = states.map { state -> AnswerKey? in
             if case .open(let key, _) = state { key } else { nil }
@@ -229,8 +229,8 @@ package struct Quiz {
         if judgement != .right { noteMiss(value, at: question) }
         let number = index == current ? nil : index + 1
         var lines: [String]
-        // Allow a second try after a wrong answer, unless the question has two choices and so only
-        // the right one is left.
+        // Allow a second try after a wrong answer, but not if the question has only two choices,
+        // because only the right answer would remain.
         if case .wrong(let mistake) = judgement, tries == 0, key.choices.count != 2 {
             states[index] = .open(asked, tries: 1)
             lines = [

@@ -13,8 +13,8 @@ package struct Understanding: Hashable, Sendable, Codable {
     }
 }
 
-/// Records that a learner has used some help, or how the learner first answered a question. `undo`
-/// does not remove these records.
+/// Records either the help that a learner has used, or the result of the learner's first answer to
+/// a question. `undo` does not remove these records.
 package enum UsedHelp: Hashable, Sendable {
     /// The solution of the step with this name was shown.
     case solution(String)

@@ -1,7 +1,7 @@
 package import Session
 package import Transcript
 
-/// Types a lab's commands into a console, at the prompts where the lab types them.
+/// Types a lab's commands into a console, each at the prompt that the lab specifies.
 package struct ConsoleTypist {
     private let console: any Console
 

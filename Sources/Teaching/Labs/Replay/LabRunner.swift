@@ -8,12 +8,12 @@ package struct LabRunner {
     private let console: any Console
     private let texts: Texts
 
-    /// Whether to wait and retry, because the timing of a real cluster differs from the
-    /// transcript's.
+    /// Whether to wait and retry. A real cluster needs this, because its timing differs from the
+    /// timing in the transcript.
     private let isPatient: Bool
 
-    /// The maximum number of retries for a read-only command whose output differs, if `isPatient`
-    /// is true.
+    /// If `isPatient` is true, the maximum number of retries for a read-only command whose output
+    /// differs.
     private static let mostRepeats = 15
 
     package init(_ lab: Lab, on console: any Console, texts: Texts, isPatient: Bool = false) {

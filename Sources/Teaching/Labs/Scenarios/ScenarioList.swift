@@ -19,8 +19,8 @@ struct ScenarioList {
     init(_ folder: LabFolder) {
         self.folder = folder
         visit("", title: nil)
-        // Add the scenarios inside another scenario's folder last, so that they do not shift the
-        // numbers of the scenarios found above.
+        // Add nested scenarios (those inside another scenario's folder) last, so that they do not
+        // shift the numbers of the scenarios found above.
         let outer = items.map { $0.path.isEmpty ? "" : $0.path + "/" }
         for file in folder.files(below: "") where file.hasSuffix("/index.json") {
             let path = String(file.dropLast("/index.json".count))

@@ -135,8 +135,8 @@ struct ScenarioText {
     /// Converts the code blocks `codes` into commands.
     ///
     /// If a block is a manifest and a later command has `-f FILE`, the manifest is written to that
-    /// file. Otherwise the manifest is applied with kubectl, unless an earlier command may already
-    /// have created the object.
+    /// file. Otherwise the manifest is applied with kubectl. It is not applied if an earlier
+    /// command may already have created the object.
     private static func commands(in codes: [Code], onlyMarked: Bool) -> [Code] {
         func isCommand(_ code: Code) -> Bool {
             !code.lines.isEmpty && !code.isManifest

@@ -8,8 +8,7 @@ extension Texts {
         Phrase("when you think that it works, type: check", "认为完成之后，请输入：check")[language]
     }
 
-    /// Says what the hidden script that tests the solution of `step` has done, as in
-    /// `after Kubarium rebooted cp3`.
+    /// Says what the step's hidden test script has done, as in `after Kubarium rebooted cp3`.
     private func afterTrial(of step: Lab.Step) -> String {
         guard let last = step.trialActions.last else {
             return Phrase(
@@ -66,7 +65,7 @@ extension Texts {
         }
     }
 
-    /// Returns the lines that tell the learner which command first showed each clue, that is, each
+    /// Returns the lines that tell the learner which command first showed each clue. A clue is an
     /// output that reveals a fault's cause.
     package func finds(in log: ClueLog) -> [String] {
         log.finds.enumerated().flatMap { index, find -> [String] in

@@ -39,8 +39,8 @@ extension Texts {
         return lines.map { Self.mark + $0 }.joined(separator: "\n")
     }
 
-    /// The message for a file that a simulated command cannot find, but that exists in the working
-    /// directory on the learner's real computer.
+    /// The message shown if a simulated command cannot find a file, but the file exists in the
+    /// working directory on the learner's real computer.
     package func fileIsOutside(_ name: String) -> String {
         Phrase(
             "\(name) is on your real computer. To use the files of that folder here, start with: `kubarium --workspace .`",

@@ -24,7 +24,7 @@ extension Migrator {
         return label
     }
 
-    /// The `Judge.Conversion` for hand-ins of any release. It converts `text`, and gives `judge` the lab that fits it.
+    /// The `Judge.Conversion` for hand-ins of any release. It converts `text`, and gives `judge` the matching lab.
     package static func verdict(
         of text: String, by judge: Judge, in fresh: LabWorkbench.FreshSession? = nil
     ) -> Verdict {
@@ -38,7 +38,7 @@ extension Migrator {
             work.otherLab == nil
         else { return judge.verdict(of: proof, in: fresh) }
         // A session that began before release 4 ran on a profile that has changed since. Accept
-        // that profile if it has as many nodes as the lab's.
+        // that profile if it has as many nodes as the lab's current profile.
         func acceptingRecordedProfile(_ judge: Judge) -> Judge {
             var judge = judge
             if !earlier.firstRelease.requiresCurrentProfile, judge.lab.profile != nil,

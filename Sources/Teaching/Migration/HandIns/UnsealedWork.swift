@@ -8,12 +8,12 @@ import Session
 import Simulation
 import Tutor
 
-/// Replays and scores work of releases 1 to 3.
+/// Replays and scores work from releases 1 to 3.
 extension Judge {
     /// Calls `judging` with a judge that uses the lab's goals from `release`.
     ///
     /// A teacher may have edited a built-in lab. So if the work fails with those goals, it is also
-    /// judged with the current goals, and the better verdict counts.
+    /// judged with the current goals, and the better verdict is used.
     func bestVerdict(
         byGoalsOf release: Release, in fresh: LabWorkbench.FreshSession?,
         judging: (Judge, LabWorkbench.FreshSession?) -> Verdict
@@ -71,7 +71,7 @@ extension TutorCore {
     /// The time that is reserved for a check of the goals, so that the next input of a replay is not late.
     private static let checkTime = Duration.milliseconds(100)
 
-    /// Checks the goals once more when kube-proxy has caught up with a command that ended at `end`.
+    /// Waits until kube-proxy has applied the changes of a command that ended at `end`, then checks the goals again.
     ///
     /// Does nothing unless a Service or its endpoints have just changed. The check ends before the `next` input.
     fileprivate func settleAfterProxySync(

@@ -92,8 +92,8 @@ enum CommandGoals {
         return try? EffectPattern(parsing: text)
     }
 
-    /// Returns the members of the command's JSON output whose value is a constant string, number or
-    /// Boolean. Each member is a separate text, so that the JSON may have any layout.
+    /// Returns each member of the command's JSON output that has a constant string, number or
+    /// Boolean value. Each member is a separate text, so that the JSON may have any layout.
     private static func fixedMembers(of command: Transcript.Command) -> [String] {
         let member = /("\w[^"\\]*"):\s*("[^"\\$]*"|[\w.-]+)/
         return command.output.flatMap { $0.matches(of: member) }.map { "\($0.1): \($0.2)" }

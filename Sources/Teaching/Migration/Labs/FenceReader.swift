@@ -36,8 +36,8 @@ struct FenceReader {
     /// The set-up script for the next step, and the line at which the script begins.
     private var setUp: (script: String, line: Int)?
 
-    /// The last format that defines steps in code blocks. A Markdown lab of release 5 may also have
-    /// `format: 4` in its front matter.
+    /// The last format in which steps are defined in code blocks. A Markdown lab from release 5 may
+    /// also have `format: 4` in its front matter.
     static let newestFormat = 4
 
     /// Reads the lab in `source`. The lab gets the same version that release 5 computed for it.

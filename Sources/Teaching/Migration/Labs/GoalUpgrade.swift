@@ -3,14 +3,14 @@ import Phrases
 import Session
 import Transcript
 
-/// Completes the goals of a step in the lab formats 1 to 3, which took some goals from the
+/// Completes the goals of a step written in lab format 1, 2 or 3. These formats took some goals from the
 /// transcript. Duplicate goals are removed, and each goal gets a name for the learner's checklist.
 ///
 /// In format 1, the goals come from the step's commands (`CommandGoals`).
 ///
-/// In formats 2 and 3, a step without `goal: seen` requires the learner to see each object field
-/// that the step's output refers to. If the output refers to no field and the step has no condition
-/// on the cluster, the learner must see the output's lines.
+/// In formats 2 and 3, if a step has no `goal: seen`, the learner must see each object field that
+/// the step's output refers to. If the output refers to no field and the step has no condition on
+/// the cluster, the learner must see the output's lines.
 struct GoalUpgrade {
     private let format: Int
     private let transcript: Transcript

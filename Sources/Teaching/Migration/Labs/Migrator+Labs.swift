@@ -14,8 +14,8 @@ extension Migrator {
             }
             return try original(source, parser)
         }
-        // Read a translation that defines its steps in code blocks as a complete lab, and give that
-        // lab the version of the English lab.
+        // A translation that defines its steps in code blocks is read as a complete lab. That lab
+        // gets the version of the English lab.
         var lab = try FenceReader.lab(
             of: LabSource(translation.text, path: translation.path, language: .chinese), parser)
         var untranslated = source
@@ -56,8 +56,8 @@ extension Migrator {
 }
 
 extension LabLibrary {
-    /// Returns `lab` with the goals that it had in a `release` without seals, and with the learner's seed. The
-    /// returned lab has no texts and no transcript.
+    /// Returns `lab` with the learner's seed and with the goals that the lab had in `release`, a
+    /// release without seals. The returned lab has no texts and no transcript.
     ///
     /// - Returns: Nil for a teacher's lab, and for a lab that did not exist at that time.
     /// - Throws: If the goals cannot be restored, for example because a drill's fault is unknown. The caller must

@@ -5,23 +5,22 @@ import Labs
 /// so grading must replay them with the original application and fault.
 ///
 /// `release-3-drills.txt` has the sections `== application shop`, `== part NAME` and
-/// `== fault TOPIC/NAME`. Their lines have the format of today's drill files, without the entries
-/// that only a learner or `lint` needs. The names of the symptoms are kept, because a teacher's
-/// fault may refer to them.
+/// `== fault TOPIC/NAME`. Their lines have the format of the current drill files, without the
+/// entries that only a learner or `lint` needs. The names of the symptoms are kept, because a
+/// teacher's fault may refer to them.
 enum UnsealedDrills {
     private static let sections = DataSection.all(in: Embedded.release3Drills)
 
     /// The placeholder for a text that `release-3-drills.txt` omits.
     private static let noText = "-"
-    /// For each kind of section, the entries that the parser requires although a replay does not
-    /// use them.
+    /// For each kind of section, the entries that the parser requires. A replay does not use them.
     private static let requiredKeys = [
         "application": ["restart"],
         "fault": ["title", "symptom", "proof", "look", "clue", "hint", "hint", "chain", "repair"],
     ]
 
-    /// Returns the lab of the drill `name`. A fault that release 3 did not have, such as a fault
-    /// that a teacher has written, is taken from `library`.
+    /// Returns the lab of the drill `name`. If release 3 did not have the fault, for example
+    /// because a teacher wrote it, the fault is taken from `library`.
     ///
     /// - Throws: If a fault is unknown, or does not fit the application of release 3.
     static func lab(of name: DrillName, in library: LabLibrary) throws(LabError) -> Lab {
@@ -53,7 +52,7 @@ enum UnsealedDrills {
         }
     }
 
-    /// Adds the entries that the parser requires after a goal or a symptom.
+    /// After each goal or symptom, adds the entries that the parser requires there.
     private static func completed(_ lines: [String]) -> [String] {
         lines.flatMap { line -> [String] in
             if line.hasPrefix("symptom:") { return ["\(line) = \(noText)", "proof: \(noText)"] }

@@ -19,7 +19,7 @@ enum UnsealedLabs {
     private static let goalsOfRelease2 = byLab(Embedded.release2Goals)
 
     /// Placeholders for a step's solution and three hints. A replay needs to know only whether the
-    /// learner asked for such help, and not its text.
+    /// learner asked for such help; the text is irrelevant.
     private static let help = ["solution: true", "hint: -", "hint: -", "hint: -"]
 
     private static func byLab(_ text: String) -> [String: [DataSection]] {

@@ -2,8 +2,8 @@ import Labs
 import Session
 import Transcript
 
-/// Adapts the goals that look for a line in the output of Kubarium's command `why`, so that their
-/// steps stay solvable.
+/// Some goals look for a line in the output of Kubarium's command `why`. This type adapts those
+/// goals, so that their steps stay solvable.
 ///
 /// Up to release 4, `why pod/web` printed the object's whole history. Today the history needs
 /// `--all`. If a step's solution reached a goal through that history, the learner can now reach the

@@ -1,6 +1,6 @@
 import Labs
 
-/// A line with which releases 3 to 5 showed the progress in a lab, in English or in Chinese.
+/// A line that releases 3 to 5 printed to show a learner's progress through a lab, in English or in Chinese.
 enum ScreenHeading {
     /// A line such as `## Lab 21: Optimistic locking`, printed since release 5.
     case lab(label: String)

@@ -61,9 +61,9 @@ struct ScreenRows {
         }
     }
 
-    /// Returns the possible original lines that end in the row `last` and have `visibleCount` bytes
-    /// other than spaces. Several lines are possible, because copying may have removed spaces where
-    /// the window wrapped the line.
+    /// Returns the candidates for an original line that ends in the row `last` and has
+    /// `visibleCount` non-space bytes. There can be several, because copying may have removed
+    /// spaces where the window wrapped the line.
     private func candidates(visibleCount: Int, endingIn last: Int) -> [[UInt8]] {
         var first = last
         var surplus = visibleCounts[last] - visibleCount
@@ -78,7 +78,7 @@ struct ScreenRows {
             var joined: [UInt8] = []
             for (row, next) in zip(wrapped, lines[(first + 1)...]) {
                 let gap = widest + removed - row.columns
-                // Do not read one unused column before a double-width character as a space. The
+                // Do not read an unused column as a space if a double-width character follows. The
                 // character just did not fit into the row's last column.
                 let isUnfilled = gap == 1 && next.first?.columns == 2
                 joined += (row.text + String(repeating: " ", count: isUnfilled ? 0 : gap)).utf8

@@ -103,8 +103,8 @@ struct StampReader {
 
     // MARK: - Entries
 
-    /// Reads the learner's next input. Returns nil for an entry that only counts lines that the
-    /// terminal did not show.
+    /// Reads the learner's next input. Returns nil if the entry only records a number of lines that
+    /// the terminal did not show.
     private mutating func entry() throws(Damaged) -> Stamp.Entry? {
         let head = try number()
         guard let kind = Kind(rawValue: head >> 2) else { throw Damaged() }

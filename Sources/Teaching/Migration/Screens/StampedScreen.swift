@@ -8,8 +8,8 @@ import Simulation
 import Tutor
 import Userland
 
-/// Converts a text that a learner copied from the terminal in releases 3 to 5 into the proof that
-/// the same release would have written. The text's `## stamp` lines (`Stamp`) provide the data.
+/// Converts text copied from a terminal in releases 3 to 5 into the proof that the same release
+/// would have written. The text's `## stamp` lines (`Stamp`) provide the data.
 struct StampedScreen {
     /// A decoded stamp, with its row in the copied text and a reference to the preceding stamp.
     private struct PlacedStamp {
@@ -43,7 +43,8 @@ struct StampedScreen {
         rows = ScreenRows(copied)
     }
 
-    /// Returns a label that lists each lab in `names` for which the text contains the first stamp of an attempt.
+    /// Returns a label that lists labs from `names`. A lab is listed if the text has the first stamp of an attempt
+    /// at that lab.
     func label(among names: [String]) -> HandInLabel {
         let encoded = rows.encodedStamps
         var label = HandInLabel()
@@ -237,7 +238,7 @@ struct StampedScreen {
                     instant: placed.link.instant))
         }
         // A stamp stores only how many steps are unfinished. Assume that those are the last steps
-        // of today's lab.
+        // of the current lab.
         let count = max(0, result.stepCount - receipts.count)
         let open = names.suffix(count).filter { name in !receipts.contains { $0.step == name } }
         var seal = Seal(

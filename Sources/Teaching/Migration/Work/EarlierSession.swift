@@ -3,9 +3,9 @@ import Session
 
 /// The text of a session or a proof that an earlier release has written.
 ///
-/// The lines are rewritten into today's format and then parsed. Rewriting invalidates the digests
-/// and the checksum. Grading therefore reads the list of finished steps (`Seal`) from the original
-/// text, and does not compare the digests.
+/// The lines are rewritten into the current format and then parsed. Rewriting invalidates the
+/// digests and the checksum. Grading therefore reads the list of finished steps (`Seal`) from the
+/// original text, and does not compare the digests.
 struct EarlierSession {
     let text: String
     let release: Release
@@ -19,7 +19,7 @@ struct EarlierSession {
         self.release = release
     }
 
-    /// Converts the text into today's recording.
+    /// Converts the text into a recording in the current format.
     ///
     /// - Throws: If the text is damaged. The error's line number refers to the original text.
     func migrated() throws(RecordingText.SyntaxError) -> SessionRecording {
@@ -32,8 +32,8 @@ struct EarlierSession {
         return recording
     }
 
-    /// The release in which the learner began the session, from the line `began-in` if there is
-    /// one. A continued session kept the cluster of that first release.
+    /// The release in which the learner began the session. The value comes from the `began-in`
+    /// line, if there is one. A continued session kept the cluster of that first release.
     var firstRelease: Release {
         RecordingText.lines(of: text).first { $0.hasPrefix(Self.beganIn) }
             .flatMap { Int($0.dropFirst(Self.beganIn.count).trimmedEnd) }.flatMap(Release.init(_:))
@@ -64,7 +64,7 @@ struct EarlierSession {
         }
     }
 
-    /// Escapes a space at the end of a typed line, because today's parser drops trailing spaces.
+    /// Escapes a space at the end of a typed line, because the current parser drops trailing spaces.
     private static func escapingLastBlank(_ line: Substring) -> String {
         let words = line.utf8.split(separator: 32, maxSplits: 3, omittingEmptySubsequences: false)
         guard words.count == 4, words[3].last == 32,
@@ -75,7 +75,7 @@ struct EarlierSession {
 
     // MARK: - The puzzle of lab 43
 
-    /// Makes the stored puzzle also disable the safeguard `own-writes`, which would otherwise block the stored moves.
+    /// Disables the safeguard `own-writes` in the stored puzzle, too. That safeguard would block the stored moves.
     private static func removingOwnWrites(_ entry: InputLogEntry) -> InputLogEntry {
         guard case .labFile(let path, let contents) = entry.input,
             path == "/root/too-many-pods.yaml"

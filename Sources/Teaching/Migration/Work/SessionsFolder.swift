@@ -10,9 +10,9 @@ import UserFiles
 struct SessionsFolder {
     static let name = "sessions"
 
-    /// The two lines that today's attempt files have before the recorded session: the attempt's
-    /// summary, and the state of the workspace. They are put in front of an old file when it is
-    /// read.
+    /// The two lines that precede the recorded session in a current attempt file: the attempt's
+    /// summary, and the state of the workspace. These lines are prepended to an old file when the
+    /// file is read.
     private static let head = """
         {"commands":0,"hasLearnersSeed":false,"isFinished":false,"isLook":false,"isUncounted":true,"kubarium":1,"steps":0}
         null

@@ -21,8 +21,8 @@ package struct CommandFollower {
         package var terminal: String
         /// Whether the command was typed at a shell on the master.
         package var isAtHost: Bool
-        /// Whether the command may have changed something. The value becomes false when the command
-        /// finishes, if it was read-only or was a refused move.
+        /// Whether the command may have changed something. The value becomes false if the finished
+        /// command turns out to have been read-only, or to have been a race move that was refused.
         package var mayHaveChanged = true
 
         /// Whether the command ends Kubarium: `exit` or Ctrl-D in the first terminal's shell on the
@@ -44,15 +44,15 @@ package struct CommandFollower {
         /// holds the same output as bytes.
         var outputOfJobs: [CommandRecord.OutputPart]
         var shownBefore: [UInt8]
-        /// The command's index in `marks`. Nil for Ctrl-D, and for a line that an interactive
-        /// program read instead of a shell, because the effects of those inputs are not fully
+        /// The command's index in `marks`. Nil for Ctrl-D, and for a line that went to an
+        /// interactive program rather than to a shell. The effects of those inputs are not fully
         /// recorded.
         var mark: Int?
         var start: SimulatedInstant
     }
 
     package private(set) var marks: [Mark] = []
-    /// How many of the `marks` are lines for a shell or a program, and may have changed something.
+    /// The number of `marks` that may have changed something. Only lines for a shell or a program are included.
     package private(set) var changingCommands = 0
     private var pending: [String: Pending] = [:]
 

@@ -1,7 +1,7 @@
 package import Session
 import Simulation
 
-/// A limit on the size of a proof that a session has exceeded.
+/// The proof-size limit that a session has exceeded.
 package enum Excess: Hashable, Sendable {
     /// The cluster's clock has run for longer than `Defaults.recordingSpan`.
     case span

@@ -8,8 +8,8 @@ import Settings
 import Simulation
 import Transcript
 
-/// Tells the learner when a command needed an image that no registry has, or a feature that
-/// Kubarium does not simulate (a `Gap`).
+/// Tells the learner when a command needed a nonexistent image, or a feature that Kubarium does not
+/// simulate (a `Gap`).
 ///
 /// Each missing feature and each missing image is reported once.
 final class GapReporter {

@@ -16,8 +16,8 @@ struct ImageList {
     }
 
     /// Returns the repository that the learner probably meant by the image `name`, such as `nginx`
-    /// for `ngnx:1.27`. The two repository names must differ by exactly one character, or by the
-    /// order of two adjacent ones.
+    /// for `ngnx:1.27`. The two repository names must differ by exactly one character, or by one
+    /// swap of adjacent characters.
     static func repository(near name: String, in registry: ImageRegistry) -> String? {
         let typed = ImageReference.familiar(ImageReference(name)?.repository ?? name)
         let known = ImageList(registry, part: nil).offers.map(\.repository)

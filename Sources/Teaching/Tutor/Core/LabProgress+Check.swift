@@ -36,7 +36,7 @@ extension LabProgress {
             return (hasNews || !settled.isEmpty ? settled : [ending(of: scorecard.lab)], [])
         }
         guard let goals = openGoals(texts, in: view) else { return (settled, []) }
-        // Do not reveal the cause in a drill, or in a step with clues or a trial, because the learner must find it.
+        // Do not reveal the cause where the learner must find it: in a drill, or in a step with clues or a trial.
         let maySayCause = scorecard.lab.drill == nil && !hasClues && !step.isJudgedOnRequest
         let answer = answer(
             to: goals, of: step, scorecard.obstacles(in: view), slip, maySayCause ? causes : nil,

@@ -1,7 +1,7 @@
 import Labs
 import Session
 
-/// Withdraws a finished step's points while one of its goals with a `lasts:` line does not hold.
+/// Withdraws a finished step's points while a lasting goal (one with a `lasts:` line) of that step is unmet.
 extension LabProgress {
     /// Checks the lasting goals of the finished steps, and returns a note for each step that has
     /// lost or regained its points.

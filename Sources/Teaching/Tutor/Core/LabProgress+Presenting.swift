@@ -58,8 +58,8 @@ extension LabProgress {
 
     /// Shows the open step again, together with the goals that the learner has reached.
     ///
-    /// - Parameter hasJustCome: Whether the learner has just returned to the lab. Only in that case
-    ///   does the lesson pause at the step's question.
+    /// - Parameter hasJustCome: Whether the learner has just returned to the lab. The lesson pauses
+    ///   at the step's question only if this is true.
     package func task(_ texts: Texts, in view: any ClusterView, hasJustCome: Bool = false)
         -> [TutorEvent]
     {

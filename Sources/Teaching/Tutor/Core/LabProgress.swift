@@ -140,8 +140,8 @@ package final class LabProgress: Sendable {
     package var hasClues: Bool { step?.clues.isEmpty == false }
 
     /// Counts the use of a diagnostic command, such as `why`, as a hint of the open step. Returns
-    /// the new key of `UsedHelp`, or nil if the command was already counted or is free in this
-    /// step.
+    /// the new key of `UsedHelp`, or nil if the command was already counted or is not treated as a
+    /// hint in this step.
     package func use(_ insight: UsedHelp.Insight) -> String? {
         guard let lab, let step, hasClues else { return nil }
         let used = UsedHelp.insight(step: step.name, insight)
@@ -313,7 +313,7 @@ package final class LabProgress: Sendable {
     /// Finishes each step whose goals are all met, and records the step's points in a `Receipt`.
     ///
     /// - Parameter isAsked: Whether the learner has typed `check`.
-    /// - Parameter hunt: The verdict of the hunts that `check` has played.
+    /// - Parameter hunt: The verdict of the hunts that were run for `check`.
     /// - Parameter givesUp: Whether to end the open step although its goals are not met.
     package func settle(
         _ texts: Texts, in view: any ClusterView, isAsked: Bool = false, hunt: HuntVerdict? = nil,
@@ -373,8 +373,8 @@ package final class LabProgress: Sendable {
         events +=
             first < scorecard.stepIndex
             ? present(texts) { $0.afterFinishing($1) } : goOn(advance, texts)
-        // Quote the output lines that met goals of the open step only if the step's task is already
-        // on the screen.
+        // Quote the output lines that met goals of the open step. Do so only once the step's task
+        // is on the screen.
         let quoted = shown.phase == .work ? foundValues.last ?? [] : []
         return events + .of(TutorEvent.notes, setUp + earlyNotes) + .of(quoted, texts)
             + goalNews(texts)
@@ -432,8 +432,8 @@ package final class LabProgress: Sendable {
         if step?.name == carried.name { passStep(texts, in: view) }
     }
 
-    /// Stops accepting predictions about the open step if the learner has reached another of its
-    /// goals, because the learner may have seen the outcome.
+    /// Stops accepting predictions about the open step once the learner reaches one more of the
+    /// step's goals, because the learner may then have seen the outcome.
     private func closePrediction(ifAdvancedTo goals: OpenGoals) {
         if let before = exchange(&state.value.reached, with: goals.reached), goals.reached > before
         {

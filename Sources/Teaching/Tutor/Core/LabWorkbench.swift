@@ -13,10 +13,10 @@ package struct LabWorkbench: Sendable {
     package let library: LabLibrary?
     package let texts: Texts
     package var topology: Topology
-    /// The release of Kubarium that counts as current. A proof from this release must replay
+    /// The release of Kubarium that is treated as current. A proof from this release must replay
     /// exactly as it was recorded.
     package var release = RecordingText.currentRelease
-    /// Decides which of the finished steps that a proof claims are accepted during grading.
+    /// Decides whether grading accepts each step that a proof claims to have finished.
     package var trust = ReceiptTrust.all
     /// Receives the boot progress of each cluster that this workbench starts.
     package var onBoot: Cluster.BootProgress = { _, _ in }

@@ -118,8 +118,8 @@ package struct ProgressBook: Sendable, Hashable {
     }
 
     /// Returns the points of the steps that the learner did without seeing the solution. If the
-    /// learner earned a higher percentage before the lab was edited, that percentage of the current
-    /// maximum counts instead.
+    /// learner earned a higher percentage before the lab was edited, the result is instead that
+    /// percentage of the current maximum.
     package func points(of lab: Lab) -> Int {
         let today = zip(lab.steps, lab.pointsOfSteps).reduce(0) { sum, pair in
             mark(pair.0, of: lab) == .done ? sum + pair.1 : sum

@@ -12,8 +12,7 @@ final class ReceiptLedger {
     func receipts(of lab: Lab) -> [Receipt] { receipts[lab.name] ?? [] }
 
     /// Adds `receipt`. If the step already has a receipt, the new receipt replaces the old receipt
-    /// in two cases: the new receipt is worth at least as much, or was carried over from an earlier
-    /// attempt.
+    /// only if it is worth at least as much, or if it was carried over from an earlier attempt.
     func enter(_ receipt: Receipt, of lab: Lab) {
         var list = receipts(of: lab)
         if lab.drill != nil, receipt.step != Receipt.part, !receipt.isShown {

@@ -22,8 +22,8 @@ package struct RewindPlanner {
     }
 
     /// If an outside client writes within this time after the previous change, `undo` reverts both
-    /// changes together. Examples are the several writes of one `kubectl apply`, and an external
-    /// controller's reaction to a change.
+    /// changes together. For example, one `kubectl apply` may write several times, or an external
+    /// controller may react to a change.
     private static let reactionTime = Duration.seconds(3)
 
     let core: TutorCore
@@ -114,8 +114,8 @@ package struct RewindPlanner {
     /// Returns the file entries after `target` that a rewind must keep, retimed to the target's
     /// instant.
     ///
-    /// A rewind never reverts a file that the learner changed in the real workspace folder, or that
-    /// an update of the lab supplied. Only the last version of each file is returned.
+    /// A rewind never reverts the learner's changes in the real workspace folder, or files supplied
+    /// by a lab update. Only the last version of each file is returned.
     package func filesFromOutside(behind target: Target) -> [InputLogEntry] {
         var paths: Set<String> = []
         return session.inputLog[target.index...].reversed()

@@ -55,11 +55,11 @@ package struct StepPresenter {
     package private(set) var phase = StepPhase.work
     private let lab: Lab
     private let stepCount: Int
-    /// The open step's checklist when it was last reported. `reportedGoals` has the indices of the goals reported so
-    /// far.
+    /// The open step's checklist at the time of the last report. `reportedGoals` holds the indices
+    /// of the goals that have been reported so far.
     private var lastChecklist = Checklist(nil)
     private var reportedGoals: Set<Int> = []
-    /// The indices of the goals on the cluster's state that have been met ever since the step
+    /// The indices of the cluster-state goals that have been met continuously since the step
     /// opened. These goals are not announced as newly reached.
     private var heldGoals: Set<Int> = []
 
@@ -119,7 +119,7 @@ package struct StepPresenter {
         phase == .see ? [.pause(.see)] : open(place + 1, context)
     }
 
-    /// Remembers which goals on the cluster's state are already met when the step at `place` opens.
+    /// Remembers which cluster-state goals are already met when the step at `place` opens.
     mutating func noteStart(of place: Int, _ goals: OpenGoals) {
         let listed = lab.step(at: place)?.goals.filter(\.isListed) ?? []
         let isHeld = zip(listed, goals.checklist.items).map { goal, item in

@@ -7,15 +7,15 @@ import Session
 ///
 /// A learner cannot type these entries, because `PromptRequest` rejects such lines.
 package enum ClosingEntry: String {
-    /// Checks the step of a lab that refuses the ordinary `check`.
+    /// Checks the step even though the lab refuses the ordinary `check`.
     case check = "check after the end"
     /// Starts the review of the work. Later commands earn no points, and `undo` cannot go back past this entry.
     case review = "review after the end"
 }
 
-/// Handles prompt words in a lab that refuses some of them (`refusals`), and in a review, where none are refused.
+/// Handles the prompt words that the lab refuses (`refusals`), and those typed in a review, which refuses none.
 extension TutorCore {
-    /// Whether the lab refuses `check`, so that the learner must not see whether the step is done.
+    /// Whether to hide from the learner that the step is done. True outside a review if the lab refuses `check`.
     package var isBlind: Bool { progress.lab?.refusals[.check] != nil && !isInReview }
 
     /// Returns the reply to `request` if the lab refuses the request, or if the request has a

@@ -31,7 +31,7 @@ extension TutorCore {
         if let answer = refusalOrReviewReply(to: request) { return answer }
         if let refusal = refusalOnRealCluster(of: request) { return .note(refusal) }
         let arguments = request.arguments
-        // Where solutions are refused, `skip` opens the next task.
+        // If the lab refuses `solution`, `skip` opens the next task instead.
         let refusesSolution = progress.lab?.refusals[.solution] != nil
         switch (request.word, arguments.first) {
         case (.task, nil), (.lab, nil): return task(in: console)
@@ -156,7 +156,7 @@ extension TutorCore {
     // MARK: - The solution
 
     /// Returns a refusal if the teacher withholds the solution. The session records the refusal, so
-    /// that a replay with the teacher's own copy of the lab refuses, too.
+    /// that a replay also refuses, even with the teacher's own copy of the lab.
     private func refusalOfSolution() -> [TutorEvent]? {
         requestsForSolution += 1
         let question = "Is solution number \(requestsForSolution) withheld?"

@@ -31,9 +31,9 @@ package final class TutorCore {
     /// A lab that is already loaded. If the recording opens a lab with the same name, this lab is
     /// used instead of the library's lab.
     package var known: Lab?
-    /// If true, a value in an output longer than a screen reaches a goal only after the learner types it with `answer`.
+    /// If true, the learner must use `answer` to confirm a goal's value that appeared in output longer than a screen.
     ///
-    /// False during the grading of text copied from a terminal, or of a proof without a `Seal`.
+    /// False when grading text that was copied from a terminal, or when grading a proof without a `Seal`.
     package var asksForAnswers = true
     package private(set) var follower = CommandFollower()
     /// The positions in the recording at which the open lab and the open step began.
@@ -237,8 +237,8 @@ package final class TutorCore {
                 events = begin(lab)
             }
         case .labFile:
-            // Move the start of the lab and of the step past the entry that adds a lab's file, so
-            // that `reset` keeps the file.
+            // Move `labStart` and `stepStart` past the entry that adds a lab's file, so that
+            // `reset` keeps the file.
             if labStart?.index == index { labStart?.index = index + 1 }
             if stepStart?.index == index { stepStart?.index = index + 1 }
         case .commandFinished: events = judgeCommand(at: name)

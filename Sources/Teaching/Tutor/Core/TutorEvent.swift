@@ -20,12 +20,12 @@ package enum TutorEvent {
     case asked([String])
     /// What to do in this step.
     case task(Lab.Step)
-    /// A line of a long output that contains the value which a goal asks for. This event precedes
-    /// the event that announces the goal or the finished step.
+    /// A line from a long output. The line contains a value that a goal asks for. This event
+    /// precedes the event that announces the goal or the finished step.
     case found(line: String)
-    /// The open step's newly reached goals, and its guards (conditions that must stay true) that
-    /// were just broken or repaired. The list is empty if the only change is that a reached goal is
-    /// no longer met.
+    /// Lists the open step's newly reached goals, and any guards (conditions that must stay true)
+    /// that were just broken or repaired. The list is empty if the only change is that a reached
+    /// goal is no longer met.
     case goalsChanged([Checklist.Item])
     /// The step with this index is done. `goals` names its goals that have not been reported yet.
     case stepDone(Int, of: Lab, goals: [String])

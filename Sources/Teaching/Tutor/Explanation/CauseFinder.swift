@@ -23,7 +23,7 @@ struct CauseFinder {
 
     private var examiner: Examiner { Examiner(ClusterReader(session.cluster)) }
 
-    /// Returns nil if `why` knows no cause of `gap`, the first open goal of `checklist`.
+    /// Returns the cause of `gap`, which is the first open goal of `checklist`. Returns nil if `why` knows no cause.
     func cause(of gap: Checklist.Gap, in checklist: Checklist) -> Cause? {
         guard session.cluster.real == nil, session.control.refusalOfInsight == nil else {
             return nil
@@ -51,13 +51,13 @@ struct CauseFinder {
         ]
     }
 
-    /// Why the API server refused a request of the last command. Only writes, and reads that got 403, are considered.
+    /// Why the API server refused a request of the last command. Reads are considered only if they got status 403.
     private var refusal: String? {
         guard let effects = last?.result.record.ownEffects,
             let exchange = Exchange.lastFailed(in: session.simulation),
             case .request(let request)? = exchange.failure,
             request.isWrite || request.effect.status == 403,
-            // Skip 404 and 409, which the advice printed after the command has already explained.
+            // Skip 404 and 409, because `CommandAdvice` has already explained those errors after the command.
             ![404, 409].contains(request.effect.status),
             effects.contains(where: { effect in
                 if case .request(let sent) = effect.action { sent == request.effect } else { false }

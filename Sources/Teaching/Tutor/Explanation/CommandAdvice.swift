@@ -63,8 +63,8 @@ struct CommandAdvice {
         return ended.result.exitCode == 2 && ended.result.record.runs.isEmpty ? line : nil
     }
 
-    /// Recognizes a command such as `kubectl create role` without `-n`, if the step's solution always
-    /// runs that command in the same namespace, and that namespace is not `default`.
+    /// Recognizes a forgotten `-n` in a command such as `kubectl create role`. This applies only if
+    /// the step's solution always runs that command in the same non-default namespace.
     private func forgottenNamespace(in scorecard: Scorecard) -> Reason? {
         guard let commandRun, let step = scorecard.step, scorecard.lab.drill == nil,
             !scorecard.lab.isOnRealCluster, commandRun.namespace == nil

@@ -63,8 +63,8 @@ package struct ErrorReader {
         "‘": "'", "’": "'", "\u{3000}": "' '",
     ]
 
-    /// Recognizes a character from `asciiForms` in the command, unless it is in quotes, in a
-    /// comment, or next to Chinese text.
+    /// Recognizes a character from `asciiForms` in the command, but not a character that is in
+    /// quotes, in a comment, or next to Chinese text.
     private var fullWidth: Reason? {
         guard !commandRun.typed.isOwn, let line = commandRun.typed.input.first else { return nil }
         let characters = Array(line)
@@ -123,7 +123,7 @@ package struct ErrorReader {
         return word.map { .placeholder($0) }
     }
 
-    /// Variables that a program reads from its environment, and that no shell exports by itself.
+    /// Variables that programs read from their environment. The shell does not export them automatically.
     private static let variablesOfPrograms: Set<String> = ["CURL_CA_BUNDLE", "SSL_CERT_FILE"]
 
     /// Recognizes a line that assigns one of `variablesOfPrograms` without exporting it.

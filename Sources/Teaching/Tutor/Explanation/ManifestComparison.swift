@@ -2,7 +2,7 @@ import Labs
 import GoCommandLine
 import Kubectl
 
-/// Compares a learner's manifest with the lab's, field by field.
+/// Compares a learner's manifest with the lab's manifest, field by field.
 struct ManifestComparison {
     private let own: ManifestLines
     private let lab: ManifestLines

@@ -7,7 +7,7 @@ package enum Reason: Hashable, Sendable {
     case slip(Slip)
     /// No program has this name. `near` lists similar names.
     case unknownCommand(String, near: [String])
-    /// A prompt word that works only on the master, such as `hint`, was typed elsewhere, for example in a container.
+    /// The learner typed a master-only prompt word, such as `hint`, somewhere else, for example in a container.
     case wordOfHost(String)
     /// A prompt word must be alone on its line, but was combined with shell syntax such as `;` or
     /// `|`.
@@ -16,12 +16,12 @@ package enum Reason: Hashable, Sendable {
     case questionMark
     /// The learner typed the answer to the open question without `answer` in front.
     case bareAnswer(String)
-    /// A command that was pasted with the prompt in front of it.
+    /// The learner pasted a command together with the shell prompt in front of it.
     case pastedPrompt
     /// The learner typed `kubarium` inside a Kubarium session. `lab` is the argument of
     /// `kubarium run LAB`.
     case insideKubarium(lab: String?)
-    /// The command has a character of a Chinese input method, such as `＝`, where `ascii` was meant.
+    /// The command contains a character from a Chinese input method, such as `＝`, instead of `ascii`.
     case fullWidth(Character, ascii: String)
     /// A command in a container used a program or a lab file that exists only on the master.
     case onlyOnMaster(String)
@@ -32,12 +32,12 @@ package enum Reason: Hashable, Sendable {
     /// A variable that programs read from their environment, such as `CURL_CA_BUNDLE`, was set
     /// without `export`.
     case notExported(String)
-    /// A program that the container's image does not have.
+    /// The command used a program that the container's image does not have.
     case notInImage(String)
     /// A name that only the cluster's DNS can resolve, such as a Service name, was used outside a
     /// pod.
     case nameOutsidePod(String)
-    /// `kubectl exec POD COMMAND`, without `--`.
+    /// The learner typed `kubectl exec POD COMMAND` without `--`.
     case execWithoutDashes
     /// A name was given without a kind, as in `kubectl describe hello`.
     case missingKind(verb: String, name: String)

@@ -76,7 +76,7 @@ struct SlipFinder {
         if let value = cached(object) {
             return value["metadata"]["deletionTimestamp"] == nil ? nil : .beingDeleted(object)
         }
-        // Ignore objects that a controller has named, and objects that the lab asks for.
+        // Ignore objects whose names a controller has generated, and objects that the lab asks for.
         return lookalike(of: object) { other, value in
             value["metadata"]["ownerReferences"] == nil && lab?.hasGoal(about: other) != true
                 && (other.name == object.name || lab?.mentions(other.name) != true)
@@ -104,7 +104,7 @@ struct SlipFinder {
     }
 
     /// Whether `name` is probably a typing error for `other`. Names that differ only in digits,
-    /// such as `web-0` and `web-1`, do not count.
+    /// such as `web-0` and `web-1`, are not treated as typing errors.
     private static func isMisspelling(_ name: String, of other: String) -> Bool {
         name.filter { !$0.isNumber } != other.filter { !$0.isNumber }
             && Suggestion.distance(name, other) <= (other.count > 4 ? 2 : 1)
@@ -144,7 +144,7 @@ struct SlipFinder {
         }
     }
 
-    /// Interprets a host name in `place` as the name of a pod if no node has that name. Returns nil
+    /// If `place` is a host name that matches no node, returns the pod with that name. Returns nil
     /// if `place` is the master.
     private func resolved(_ place: CommandPlace) -> CommandPlace? {
         guard case .host(let name) = place else { return place }
@@ -180,7 +180,7 @@ struct SlipFinder {
             ? nil : .wrongPlace(here, needed: needed)
     }
 
-    /// Returns a mistake if the learner is not on the master, although the solution of `step` runs only there.
+    /// Returns a mistake if the solution of `step` runs only on the master and the learner's shell runs elsewhere.
     private func atMaster(for step: Lab.Step) -> Slip? {
         guard let lab else { return nil }
         let commands = Solution(lab).commands(of: step).drop { $0.input == ["exit"] }

@@ -6,9 +6,9 @@ import Simulation
 /// The objects in the user's manifests, divided into those that `what-if` deploys on its simulated
 /// cluster and those that it leaves out.
 struct Application {
-    /// The kinds that are never deployed. The simulation replaces every container by a dummy
-    /// server, which cannot act as a webhook or API server, and whose image an admission policy may
-    /// reject.
+    /// The kinds that are never deployed. The simulation replaces every container with a dummy
+    /// server. That server cannot act as a webhook or API server, and an admission policy may
+    /// reject its image.
     private static let unsupportedKinds = [
         "APIService", "MutatingAdmissionPolicyBinding", "MutatingWebhookConfiguration",
         "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration",
@@ -128,15 +128,15 @@ struct Application {
         return Item(object, kind: kind.kind)
     }
 
-    /// Whether a cluster, and not the user, has created `item`. Such objects, like a Deployment's
-    /// pods, appear in the output of `kubectl get all -o yaml`.
+    /// Whether `item` was created by a cluster rather than by the user. Such objects, for example a
+    /// Deployment's pods, appear in the output of `kubectl get all -o yaml`.
     private static func isMadeByCluster(_ item: Item, owners: Set<String>) -> Bool {
         item.metadata.value.list("ownerReferences").contains { owners.contains($0.text("uid")) }
             || item.kind == .service && item.name == "kubernetes" && item.namespace == "default"
     }
 
     /// Whether `item` needs software other than Kubernetes, as a custom resource does. A misspelled
-    /// kind in a built-in API group does not count; the API server rejects it later.
+    /// kind in a built-in API group is not foreign; the API server rejects it later.
     private static func isForeign(_ item: Item) -> Bool {
         // Also return true for a file that SOPS has encrypted, which cannot be applied without
         // decrypting it first.
@@ -171,7 +171,7 @@ struct Application {
         }
     }
 
-    /// Throws if the application has more pods than fit on this number of `workers`.
+    /// Throws if the application's pods do not fit on `workers` worker nodes.
     func checkPodCount(workers: Int) throws(InputError) {
         let counts = workloads.filter(\.runsSteadily).map {
             $0.item.kind == .daemonSet ? workers : $0.replicas

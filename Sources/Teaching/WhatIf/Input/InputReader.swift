@@ -103,7 +103,7 @@ struct InputReader {
         }
     }
 
-    /// Whether `document` looks like a Kubernetes object, even with a misspelled field, and not like a values file.
+    /// Whether `document` looks like a Kubernetes object (possibly with a misspelled field) rather than a values file.
     private static func isMeantAsObject(_ document: Value) -> Bool {
         ["apiVersion", "kind", "metadata"].count { document[$0] != nil } >= 2
     }

@@ -18,8 +18,8 @@ struct KeptData {
     /// The kinds of volume whose content is lost when the pod ends.
     private static let transientKinds = kubeletKinds + ["ephemeral", "image"]
 
-    /// The persistent volumes that the pods write to. A network disk is included even if they only
-    /// read it.
+    /// The persistent volumes that the pods write to. A network disk is included even if the pods
+    /// only read from it.
     private(set) var volumes: [Volume] = []
     /// Whether the workload looks like a database or message broker, judging by its images and
     /// ports.
@@ -76,14 +76,14 @@ struct KeptData {
 extension Workload {
     var mayKeepData: Bool { item.kind == .statefulSet || data.isDatabase || !data.volumes.isEmpty }
 
-    /// Whether a rollout starts the new pod while the workload's only old pod still uses the
+    /// Whether a rollout starts the new pod while the workload's single old pod is still using the
     /// volume. This happens with every strategy except `Recreate`.
     var overlapsOnVolume: Bool {
         item.kind == .deployment && replicas == 1 && !data.volumes.isEmpty && !hasRecreate
     }
 
-    /// The problem that arises if two pods use one of the workload's volumes, and that volume's
-    /// name. Nil if there is no such risk.
+    /// The problem that arises if two pods use the same volume of this workload, together with the
+    /// volume's name. Nil if there is no such risk.
     ///
     /// This is derived from the manifests. A simulation could miss it, because it depends on the
     /// node to which the new pod is scheduled.

@@ -3,7 +3,7 @@ import Diagnosis
 import Phrases
 import Simulation
 
-/// The subject of rows in the report: a Service, or a workload that no tested Service selects.
+/// What a group of report rows is about: either a Service, or a workload that no tested Service selects.
 struct Target {
     /// The Service, or the workload.
     let item: Item
@@ -154,8 +154,8 @@ struct ServiceSelection {
             "它把请求发往端口 \(port)，但 \(title) 没有声明这个端口。请修正 Service；如果程序确实监听该端口，请声明它。")
     }
 
-    /// Whether a Service that selects no pod probably has a mistake in its selector. That is assumed if some workload
-    /// has no Service, declares the target port, and has the selector's label keys with different values.
+    /// Whether a Service that selects no pod probably has a wrong selector. True if some workload without a Service
+    /// declares this Service's target port, and has all of the selector's label keys with different values.
     private static func hasWrongSelector(_ target: Target, in application: Application) -> Bool {
         guard application.foreignItems.isEmpty else { return false }
         return application.workloads.contains { workload in

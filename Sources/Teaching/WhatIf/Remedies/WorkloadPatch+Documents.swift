@@ -44,7 +44,7 @@ extension WorkloadPatch {
             let changed = workload.podSpec.list(list).compactMap { container($0.text("name")) }
             if !changed.isEmpty { spec[list] = .array(changed) }
         }
-        // The hook's wait counts towards the grace period, so extend that period to leave the server its full time.
+        // The hook's wait counts against the grace period. Extend the period to make up for the wait.
         if remedies.contains(.preStop),
             let seconds = workload.podSpec["terminationGracePeriodSeconds"].int
         {

@@ -60,7 +60,7 @@ struct WorkloadPatch {
         case .replicas: return mayAddPod && workload.isSingle
         case .readinessProbe: return !unprobed.isEmpty && !hasPeers
         case .preStop:
-            // A preStop wait would keep a deleted pod running beside its replacement.
+            // Add no preStop hook here, because its wait would keep a deleted pod running beside the replacement pod.
             if workload.hasRecreate, workload.isSingle { return false }
             return application.services.ports(of: workload).contains {
                 unhooked.contains(workload.server(at: $0).text("name"))
@@ -92,8 +92,8 @@ struct WorkloadPatch {
     }
 
     /// Whether the workload has exactly one PodDisruptionBudget, and setting its `maxUnavailable`
-    /// to 1 is a safe change. It is unsafe if the budget also covers a pod that must stay single,
-    /// because an evicted pod may still run when its replacement starts.
+    /// to 1 is a safe change. It is unsafe if the budget also covers a workload that must never
+    /// have two pods, because an evicted pod may still be running when its replacement starts.
     private var canLoosenBudget: Bool {
         guard workload.budgets.count == 1, let budget = workload.budgets.first else { return false }
         return budget.spec["maxUnavailable"] != 1 && !protectsSinglePod(budget)

@@ -67,7 +67,7 @@ struct Assumptions {
             + lists.filter { !$0.names.isEmpty }.map { $0.title + Phrase.list($0.names) }
     }
 
-    /// The ports that a probe checks, although no container declares them and no Service sends traffic to them.
+    /// The probed ports that no container declares, and to which no Service sends traffic.
     private var undeclaredProbePorts: [Phrase] {
         application.workloads.flatMap { workload in
             let known =

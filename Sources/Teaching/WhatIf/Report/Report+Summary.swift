@@ -26,7 +26,7 @@ extension Report {
             })
     }
 
-    /// Remarks about pods that keep data. They do not count as findings.
+    /// Remarks about pods that keep data. These remarks do not count as findings.
     var dataRemarks: [SummaryEntry] {
         let pausing = Phrase(
             "The pods may keep data, so a second pod beside the first is no safe remedy. The outages that remain for this reason are in brackets.",
@@ -43,7 +43,7 @@ extension Report {
                 + withoutVolume.map { ($0.name, forgetting) })
     }
 
-    /// Advice for workloads whose strategy `Recreate` causes outages. They do not count as findings.
+    /// Advice for workloads in which the `Recreate` strategy causes outages. The advice does not count as a finding.
     var recreateRemarks: [SummaryEntry] {
         let advice = Phrase(
             "Recreate means that a new pod must not run beside an old one, so no patch adds a pod. The outages that remain for this reason are in brackets. If the program can run twice, also in two versions, remove the strategy and run what-if again.",
@@ -88,8 +88,8 @@ extension Report {
 }
 
 extension Impact {
-    /// Explains what went wrong: what blocked the event if something did, and otherwise each cause
-    /// of an outage. Empty if nothing went wrong.
+    /// Explains what went wrong. If something blocked the event, this describes the obstacle.
+    /// Otherwise it describes each cause of an outage. Empty if nothing went wrong.
     var explanation: Phrase {
         (obstacle.map { [$0] } ?? causes).reduce("") { $0.followed(by: sentence(for: $1)) }
     }

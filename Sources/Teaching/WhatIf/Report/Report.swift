@@ -99,8 +99,8 @@ package struct Report {
         return before.map(\.remedies) != workloadPatches.map(\.remedies)
     }
 
-    /// Removes the fixes that add a replica or spread pods from each workload that did not start in
-    /// `trial`.
+    /// For each workload that did not start in `trial`, removes the fixes that add a replica or
+    /// spread the pods.
     ///
     /// - Returns: Whether a remedy was withdrawn.
     mutating func withdrawRemedies(failingIn trial: Trial) -> Bool {

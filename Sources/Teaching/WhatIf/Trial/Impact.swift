@@ -1,6 +1,6 @@
 import Simulation
 
-/// A way in which an application fails before or in an event.
+/// A way in which an application fails before or during an event.
 enum Problem: String, Codable, CaseIterable {
     /// A mistake in the manifests keeps the Service or workload from working, even without an
     /// event.
@@ -27,8 +27,8 @@ struct Impact: Codable {
     let target: String
     /// The simulated event. Nil if the target did not work even before any event.
     let event: TrialEvent?
-    /// A problem other than a temporary outage: the target never starts, or the event gets stuck or
-    /// endangers data.
+    /// A problem other than a temporary outage: the target never starts, the event gets stuck, or
+    /// the event endangers data.
     var obstacle: Problem?
     /// A sentence that explains `obstacle` for this target.
     var diagnosis: String?
@@ -65,7 +65,7 @@ struct Impact: Codable {
 
     var hasTrouble: Bool { obstacle != nil || !causes.isEmpty }
 
-    /// The restriction that keeps the outage from being a finding; nil if there is no outage or no restriction.
+    /// Why the outage is not reported as a finding; nil if there is no outage or no restriction.
     var outageRestriction: Restriction? { hasTrouble ? restriction : nil }
 
     /// The value of `--open` that shows this impact, such as `web:rollout`.

@@ -11,7 +11,7 @@ import Simulation
 ///   rule to pod   there ─────────┼──────┐ removed
 ///                                 ◀────▶ outage: 50 ms, which requests at 100 ms may miss
 /// ```
-/// The watch inspects every change of the network but changes nothing, so a replay without the watch behaves the same.
+/// The watch inspects every network change but modifies nothing, so a replay without the watch gives the same result.
 final class OutageWatch: Sendable {
     /// The outages of one Service.
     struct Record: Sendable {

@@ -94,8 +94,8 @@ final class Stage {
     func wait(_ duration: Duration) { session.advance(until: { false }, limit: duration) }
 }
 
-/// Replaces Kubarium's `images` command with one that does nothing, because `Stage.addStandIn`
-/// registers the image directly.
+/// Replaces Kubarium's `images` command with a command that does nothing, because
+/// `Stage.addStandIn` registers the image directly.
 private struct SilentProgram: Program {
     func run(_ process: Process) async -> Int32 { 0 }
 }

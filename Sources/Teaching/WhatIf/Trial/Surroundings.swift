@@ -1,7 +1,7 @@
 import API
 import Diagnosis
 
-/// Creates placeholders for the objects that an application refers to but does not define, such as its Secrets.
+/// Creates placeholders for the objects, such as Secrets, that an application refers to but does not define.
 struct Surroundings {
     private static let placeholder: Value = "made-up"
 

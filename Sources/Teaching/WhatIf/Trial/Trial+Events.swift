@@ -19,8 +19,8 @@ extension Trial {
         let moment: SimulatedInstant
     }
 
-    /// The nodes to power off, one per simulation. For each Service, the list has the node with the
-    /// largest number of the Service's pods.
+    /// The nodes to power off, one per simulation. For each Service, the list has the node that
+    /// runs the most of its pods.
     var nodesToLose: [String] {
         var chosen: [String] = []
         for target in targets where target.port != nil {

@@ -45,8 +45,8 @@ struct TrialManifest {
         items += application.workloads.map(rewritten)
     }
 
-    /// The node labels by which the manifests spread or group pods, except the host name. Each
-    /// worker gets these labels, with a value such as `zone-1`.
+    /// The node labels, other than the host name, that the manifests use to spread or group pods.
+    /// Each worker gets these labels, with a value such as `zone-1`.
     var topologyKeys: [String] {
         let keys = application.workloads.flatMap { workload in
             let affinity = workload.podSpec["affinity"]
@@ -186,8 +186,8 @@ struct TrialManifest {
         ]
     }
 
-    /// Replaces `volume` with an `emptyDir`. Two kinds of volume are kept: those that the kubelet
-    /// creates itself, such as a ConfigMap, and claims that tie the pod to a node.
+    /// Replaces `volume` with an `emptyDir`. Two kinds of volume are kept: volumes that the kubelet
+    /// creates itself, such as a ConfigMap volume, and claims that tie the pod to a node.
     private func provide(_ volume: inout Value, for workload: Workload) {
         // Remove `medium`, because the trial's nodes have no huge pages.
         volume.edit(["emptyDir"]) { $0.remove("medium") }

@@ -7,7 +7,7 @@ extension Workload {
     func isSettled(in reader: ClusterReader) -> Bool {
         guard canRollOut, let live = reader.item(item.subject) else {
             let pods = pods(in: reader)
-            // Nothing replaces a pod without a controller, so such a pod counts as settled even
+            // A pod that has no controller is never replaced, so such a pod counts as settled even
             // after its deletion.
             return pods.allSatisfy { $0.holds("Ready") }
                 && (item.kind == .pod || pods.count == replicas)

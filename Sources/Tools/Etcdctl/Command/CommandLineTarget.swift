@@ -1,7 +1,7 @@
 import Encoding
 import GoCommandLine
 
-/// The target of a command line: a command with its remaining words, or only its help.
+/// What a command line asks for: to run a command with the remaining words, or to show a command's help.
 enum CommandLineTarget {
     case help(String)
     case command(CommandDescription, words: [String])
@@ -11,7 +11,7 @@ enum CommandLineTarget {
     /// Flags may stand before the command's name, and a name may be shortened as long as it is
     /// unambiguous: `etcdctl compact`, `etcdctl endpoint stat`.
     ///
-    /// - Throws: The error of an unknown command.
+    /// - Throws: If the command is unknown.
     ///
     /// Upstream: spf13/cobra `Find`, with `EnablePrefixMatching`.
     init(_ words: [String]) throws(Exit) {

@@ -26,11 +26,11 @@ package enum EtcdctlCommand {
         }
     }
 
-    /// Runs etcdctl; `resolve` finds the store behind each endpoint, or says why there is none.
+    /// Runs etcdctl. `resolve` finds the store behind each endpoint, or says why there is none.
     ///
-    /// `arguments` are those after the program's name; `input` and `machine` are nil where nothing
-    /// can be read or written. `version` is the version that the program reports. A flag overrides
-    /// a variable that still has its value from `presets`.
+    /// `arguments` excludes the program's name. `input` and `machine` are nil if nothing can be read or written.
+    /// `version` is the version that the program reports. If an environment variable still has its value from
+    /// `presets`, the corresponding flag may override it.
     package static func run(
         arguments: [String], environment: [String: String] = [:], presets: [String: String] = [:],
         input: (any ByteSource)? = nil, output: any ByteSink, error: any ByteSink,
@@ -92,7 +92,7 @@ private struct Invocation: Sendable {
         do { try await output.write(text) } catch { throw Exit(.brokenPipe, lines: "") }
     }
 
-    /// A wrong flag gets the usage on standard output and the reason on standard error.
+    /// Parses the flags. For an invalid flag, the usage goes to standard output and the reason to standard error.
     private func parse(
         _ words: [String], for command: CommandDescription
     ) async throws(Exit) -> ParsedFlags {
@@ -124,12 +124,11 @@ private struct Invocation: Sendable {
         return format
     }
 
-    /// `ETCDCTL_CACERT` stands for `--cacert`; giving both is an error.
+    /// Reads flags from the environment, such as `--cacert` from `ETCDCTL_CACERT`. Setting both is an error.
     ///
     /// Upstream: etcd pkg/flags/flag.go `SetPflagsFromEnv`.
     ///
-    /// etcdctl's fatal error for a flag that is also set in the environment has no Go
-    /// stack trace.
+    /// etcdctl prints that fatal error without a Go stack trace.
     private func readEnvironment(into flags: inout ParsedFlags) throws(Exit) {
         for flag in globalFlags {
             let upper = flag.name.uppercased().map { $0 == "-" ? "_" : $0 }

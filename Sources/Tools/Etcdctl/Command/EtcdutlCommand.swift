@@ -11,7 +11,7 @@ package import Simulation
 ///
 /// Differs: etcdutl has no `backup`, `hashkv` or `migrate`, which have no use here.
 package enum EtcdutlCommand {
-    /// Directories with the data of an etcd.
+    /// Operations on etcd data directories.
     package protocol Directories: Sendable {
         /// Creates a data directory from a snapshot.
         ///
@@ -37,8 +37,8 @@ package enum EtcdutlCommand {
         "name", "initial-cluster", "initial-cluster-token", "initial-advertise-peer-urls",
     ]
 
-    /// Runs etcdutl with the words after its name; `directories` is nil where there are none.
-    /// Returns the exit code.
+    /// Runs etcdutl and returns the exit code. `arguments` excludes the program's name. `directories` is nil if no data
+    /// directories are available.
     package static func run(
         arguments: [String], output: any ByteSink, error errorOutput: any ByteSink,
         files: any EtcdctlFiles,
@@ -90,7 +90,7 @@ package enum EtcdutlCommand {
         }
     }
 
-    /// The value of `--bump-revision`, which needs `--mark-compacted`; 0 without both.
+    /// The value of `--bump-revision`, which requires `--mark-compacted`; 0 if neither flag is given.
     private static func revisionBump(_ parsed: ParsedFlags) throws(Exit) -> Int64 {
         let text = parsed.string("bump-revision")
         guard let amount = text.isEmpty ? 0 : Int64(text), amount >= 0 else {

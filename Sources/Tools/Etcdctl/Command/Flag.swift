@@ -2,7 +2,7 @@ import Encoding
 import GoCommandLine
 import Simulation
 
-/// One flag of a command, as cobra's library pflag knows it.
+/// One flag of a command, modelled on pflag, the flag library that cobra uses.
 struct Flag: FlagDefinition {
     enum Kind: Sendable { case bool, string, integer, duration, strings }
 

@@ -1,6 +1,6 @@
 import Etcd
 
-/// The help of a command, laid out as etcdctl's.
+/// Formats a command's help in the layout of the real etcdctl.
 ///
 /// etcdctl's help omits the long descriptions of `put`, `watch` and `txn`.
 enum Help {
@@ -45,7 +45,7 @@ enum Help {
         columns(flags.sorted { $0.name < $1.name }.map { ($0.synopsis, $0.help) })
     }
 
-    /// Two columns, set apart by as many tabs as the longest line needs (Go's tabwriter).
+    /// Formats two columns, aligned with tabs to fit the longest left cell, as Go's tabwriter does.
     private static func columns(_ rows: [(String, String)]) -> String {
         let longest = rows.map(\.0.count).max() ?? 0
         let width = (longest + 1 + 7) / 8 * 8

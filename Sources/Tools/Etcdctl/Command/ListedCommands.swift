@@ -1,4 +1,4 @@
-/// A command that the help lists and that is refused when called.
+/// A command that appears in the help, but is refused when it is called.
 struct ListedCommand: Sendable {
     var path: String
     var summary: String

@@ -2,7 +2,7 @@ import Encoding
 import Etcd
 import Simulation
 
-/// What a request does with a service.
+/// A function that sends one request to an etcd service and returns the response.
 typealias Request<Response> =
     @Sendable (any EtcdService) async throws(EtcdError) -> Response
 
@@ -46,7 +46,7 @@ extension Session {
 
     /// Sends one request to one endpoint. An unreachable endpoint uses up the timeout.
     ///
-    /// - Throws: If the command cannot go on: a file is missing, or it was interrupted.
+    /// - Throws: If the command cannot continue, because a file is missing or the command was interrupted.
     func attempt<Response: Sendable>(
         _ method: String, key: Key? = nil, at endpoint: EtcdEndpoint,
         _ request: @escaping Request<Response>
@@ -91,7 +91,7 @@ extension Session {
         return store
     }
 
-    /// How much of a value an effect keeps. Unit: bytes.
+    /// The maximum number of bytes of a value that are recorded in an `Effect`.
     private static let reportedBytes = 4096
 
     private func report(
@@ -107,8 +107,8 @@ extension Session {
             ))
     }
 
-    /// The endpoints in the order in which a call tries them. The real client balances its calls round robin,
-    /// from a random start. A lab's check uses the listed order, so that it does not affect later calls.
+    /// Returns the endpoints in the order in which a call tries them. The real client uses round robin from a random
+    /// start. During a lab's check, the listed order is used, so that the check does not affect later calls.
     private func balancedEndpoints() -> [EtcdEndpoint] {
         let all = endpoints
         guard all.count > 1, !Peek.isActive else { return all }
@@ -116,7 +116,7 @@ extension Session {
         return Array(all[start...] + all[..<start])
     }
 
-    /// The first of `chosen` that can be reached, or else any endpoint that can.
+    /// Connects to the first reachable endpoint in `chosen`. If `chosen` is nil, tries all endpoints.
     private func reach(
         _ method: String, key: Key?, at chosen: [EtcdEndpoint]?
     ) async throws(Exit) -> (any EtcdService, EtcdEndpoint) {

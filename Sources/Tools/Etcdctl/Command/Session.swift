@@ -112,7 +112,7 @@ struct Session: Sendable {
 
     // MARK: - Other programs
 
-    /// Runs a command of the user's to its end; returns its exit code.
+    /// Runs a user-supplied command to completion, and returns its exit code.
     ///
     /// - Throws: Why it cannot be started.
     func execute(

@@ -1,4 +1,4 @@
-/// Go's `%16x`, as etcdctl writes ids of members and clusters in sentences.
+/// Formats an id with Go's `%16x`, as etcdctl prints member and cluster ids in sentences.
 func paddedID(_ id: UInt64) -> String {
     let digits = String(id, radix: 16)
     return String(repeating: " ", count: max(0, 16 - digits.count)) + digits

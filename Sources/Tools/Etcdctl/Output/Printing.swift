@@ -2,10 +2,10 @@ import Encoding
 import Etcd
 
 extension ResponseHeader {
-    /// Members of a JSON object; what is zero is left out, as protobuf does.
+    /// The fields as members of a JSON object. Zero values are omitted, as in protobuf.
     var json: String { json(hex: false) }
 
-    /// With `hex`, the IDs are texts in hexadecimal.
+    /// With `hex`, the IDs are hexadecimal strings.
     func json(hex: Bool) -> String {
         jsonObject([
             ("cluster_id", clusterID == 0 ? nil : jsonID(clusterID, hex: hex)),
@@ -15,7 +15,7 @@ extension ResponseHeader {
         ])
     }
 
-    /// Four lines `"Revision" : 7`.
+    /// The header as four lines of the form `"Revision" : 7`.
     var fields: String {
         "\"ClusterID\" : \(clusterID)\n\"MemberID\" : \(memberID)\n"
             + "\"Revision\" : \(revision)\n\"RaftTerm\" : \(raftTerm)\n"
@@ -34,7 +34,7 @@ extension KeyValue {
         ])
     }
 
-    /// Lines `"PrevKey" : "a"`, with `prefix` before each name.
+    /// Returns lines of the form `"PrevKey" : "a"`, with `prefix` before each name.
     func fields(prefix: String = "") -> String {
         "\"\(prefix)Key\" : \(GoText.quoted(key.bytes))\n"
             + "\"\(prefix)CreateRevision\" : \(createRevision)\n"
@@ -44,19 +44,19 @@ extension KeyValue {
             + "\"\(prefix)Lease\" : \(lease)\n"
     }
 
-    /// The key on a line, then the value on a line.
+    /// Returns the key and the value, each on its own line.
     func simple(hex: Bool = false, valueOnly: Bool = false) -> [UInt8] {
         let shownKey = valueOnly ? [] : (hex ? escaped(key.bytes) : key.bytes) + [10]
         return shownKey + (hex ? escaped(value.bytes) : value.bytes) + [10]
     }
 }
 
-/// `\x61\x31`: what `--hex` makes of bytes.
+/// Formats bytes as `--hex` prints them: `\x61\x31`.
 private func escaped(_ bytes: [UInt8]) -> [UInt8] {
     bytes.flatMap { Array("\\x\(Hex.text(UInt64($0), width: 2))".utf8) }
 }
 
-/// An object of the members that are not nil, in the given order.
+/// Returns a JSON object with the non-nil members, in the given order.
 func jsonObject(_ members: [(String, String?)]) -> String {
     let texts = members.compactMap { name, value in value.map { "\"\(name)\":\($0)" } }
     return "{" + texts.joined(separator: ",") + "}"

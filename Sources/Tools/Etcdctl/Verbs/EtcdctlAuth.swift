@@ -2,7 +2,7 @@ import Etcd
 
 // `etcdctl auth ...`. Upstream: etcd etcdctl/ctlv3/command/auth_command.go.
 
-/// `etcdctl auth enable`: makes the root role, and gives it to the root user, if need be.
+/// `etcdctl auth enable`. If necessary, it creates the root role and grants it to the root user.
 @Sendable
 func authEnable(_ session: Session) async throws(Exit) {
     try checkNoArguments(session, "enable")

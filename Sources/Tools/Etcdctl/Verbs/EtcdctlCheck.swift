@@ -7,12 +7,12 @@ import Simulation
 /// Upstream: etcd etcdctl/ctlv3/command/check.go `checkPerfCfgMap`.
 private struct Workload: Sendable {
     var clients: Int
-    /// Unit: puts per second, all clients together.
+    /// The total number of puts per second, over all clients.
     var rate: Int
     static let duration: Duration = .seconds(60)
-    /// Unit: bytes.
+    /// The size of a key in bytes.
     static let keySize = 256
-    /// Unit: bytes.
+    /// The size of a value in bytes.
     static let valueSize = 1024
 
     private static let all = [
@@ -70,13 +70,13 @@ private func failure(_ error: EtcdError) -> Exit {
     error == .cancelled ? Exit(.cancelled, lines: "") : Exit(.error, error.description)
 }
 
-/// Puts at a steady rate, by many clients at once.
+/// Sends puts at a steady rate from many concurrent clients.
 private struct Load: Sendable {
     let session: Session
     let store: any EtcdService
     let workload: Workload
     let prefix: String
-    /// Unit: seconds, one for each put.
+    /// The latency of each put, in seconds.
     let latencies: Confined<[Double]>
     /// How often each error message occurred.
     let errors: Confined<[String: Int]>
@@ -92,7 +92,7 @@ private struct Load: Sendable {
         errors = Confined(session.simulation, [:])
     }
 
-    /// Returns how long it took, which is longer than planned if etcd cannot keep up.
+    /// Runs the load and returns its duration, which is longer than planned if etcd cannot keep up.
     func run() async throws(Exit) -> Duration {
         let start = session.time
         let seconds = Int(Workload.duration / .seconds(1))

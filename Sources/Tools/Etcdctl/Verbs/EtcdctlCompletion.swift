@@ -30,7 +30,7 @@ func printCompletion(_ session: Session) async throws(Exit) {
     }
 }
 
-/// What may follow the words typed so far: `endpoint` ▶ `hashkv health status`.
+/// The words that may follow each command path. For example, `hashkv health status` may follow `endpoint`.
 private var choices: [(words: String, next: [String])] {
     let paths = commandTree.map(\.path).sorted()
     func flags(_ own: [Flag]) -> [String] { (own + globalFlags).map { "--" + $0.name }.sorted() }

@@ -36,7 +36,7 @@ extension DeleteRangeResponse {
     }
 }
 
-/// The keys that the flags and arguments of a `del` mean.
+/// The key range that the flags and arguments of a `del` select.
 func deleteRange(_ flags: ParsedFlags) throws(Exit) -> KeyRange {
     guard (1...2).contains(flags.arguments.count) else {
         throw Exit(

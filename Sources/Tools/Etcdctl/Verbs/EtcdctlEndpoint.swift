@@ -4,7 +4,7 @@ import Simulation
 
 // `etcdctl endpoint ...`. Upstream: etcd etcdctl/ctlv3/command/ep_command.go.
 
-/// The endpoints of the flag, or with `--cluster` those of the members.
+/// The configured endpoints or, with `--cluster`, the client URLs of all members.
 func chosenEndpoints(_ session: Session) async throws(Exit) -> [EtcdEndpoint] {
     guard session.flags.bool("cluster"), let model = session.endpoints.first else {
         return session.endpoints

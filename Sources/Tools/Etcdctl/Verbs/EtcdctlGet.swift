@@ -52,7 +52,7 @@ func getRequest(_ flags: ParsedFlags) throws(Exit) -> RangeRequest {
     return request
 }
 
-/// The keys meant by one or two arguments with `--prefix` or `--from-key`.
+/// The key range that one or two arguments select, together with `--prefix` or `--from-key`.
 func keyRange(_ flags: ParsedFlags) throws(Exit) -> KeyRange {
     let isPrefix = flags.bool("prefix")
     let isFrom = flags.bool("from-key")

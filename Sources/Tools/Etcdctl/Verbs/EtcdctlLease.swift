@@ -166,7 +166,7 @@ extension Session {
     }
 }
 
-/// How long the first renewal of a lease is tried. Upstream: etcd client/v3/lease.go `defaultTTL`.
+/// How long etcdctl retries a lease's first renewal. Upstream: etcd client/v3/lease.go `defaultTTL`.
 private let firstRenewalMax = Duration.seconds(5)
 
 private func leaseID(_ text: String) throws(Exit) -> Int64 {

@@ -90,11 +90,11 @@ private func hold(
     if let failure { throw failure }
 }
 
-/// What ended while a lock or leadership was awaited or held.
+/// The event that ended the wait for a lock or leadership, or that ended the holder's turn.
 private enum HoldEnd: Sendable {
     /// The lease has ended, so the place in the queue is lost.
     case lease
-    /// The wait for the lock, or the work under it; nil if that succeeded.
+    /// The wait for the lock, or the work under the lock, has ended. The value is nil on success.
     case work(Exit?)
 }
 
@@ -120,7 +120,7 @@ private func showWhileHolding(_ waiter: LockWaiter, _ session: Session) async th
     while (try? await session.sleep(.hours(1))) != nil {}
 }
 
-/// Prints the election's oldest key, and again whenever another key becomes the oldest.
+/// Prints the election's oldest key, and prints the new one whenever the oldest key changes.
 private func observe(
     _ session: Session, _ store: any EtcdService, _ name: String
 ) async throws(Exit) {

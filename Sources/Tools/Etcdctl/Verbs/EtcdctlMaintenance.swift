@@ -34,7 +34,7 @@ func listAlarms(_ session: Session) async throws(Exit) {
     try await alarms(session, "list", AlarmRequest(.get))
 }
 
-/// `etcdctl alarm disarm`: every alarm of every member.
+/// `etcdctl alarm disarm`: clears all alarms on all members.
 @Sendable
 func disarmAlarms(_ session: Session) async throws(Exit) {
     try await alarms(session, "disarm", AlarmRequest(.deactivate))

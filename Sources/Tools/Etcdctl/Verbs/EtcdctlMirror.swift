@@ -1,7 +1,7 @@
 import Etcd
 import Simulation
 
-/// `etcdctl make-mirror DESTINATION`: copies keys to another etcd, and then every change of them.
+/// `etcdctl make-mirror DESTINATION`: copies keys to another etcd, and then mirrors every change to those keys.
 ///
 /// ```
 ///   source  ── range, 1000 keys at a time ──▶ puts ─┐
@@ -32,7 +32,7 @@ func makeMirror(_ session: Session) async throws(Exit) {
 }
 
 extension Session {
-    /// The same command line with the destination's address, certificates and user.
+    /// A copy of this session that uses the destination's address, certificates and user.
     fileprivate func asDestination() -> Session {
         var session = self
         session.flags.values["endpoints"] = arguments[0]
@@ -45,7 +45,7 @@ extension Session {
     }
 }
 
-/// One mirror at work.
+/// A running mirror.
 private struct Mirror: Sendable {
     let session: Session
     let source: any EtcdService
@@ -55,7 +55,7 @@ private struct Mirror: Sendable {
     let newPrefix: Key
     let count: Confined<Int>
 
-    /// Unit: keys asked for at once. Upstream: etcd client/v3/mirror/syncer.go `batchLimit`.
+    /// The number of keys in one request. Upstream: etcd client/v3/mirror/syncer.go `batchLimit`.
     private static let pageKeys = 1000
 
     init(_ session: Session, to destination: any EtcdService, from source: any EtcdService) {
@@ -80,7 +80,7 @@ private struct Mirror: Sendable {
         while let events = try await watch.next() { try await applyToDestination(events) }
     }
 
-    /// Prints every 30 s how many changes were made.
+    /// Every 30 seconds, prints the number of changes made.
     func report() async {
         while (try? await session.sleep(.seconds(30))) != nil {
             guard (try? await session.print("\(count.value)")) != nil else { return }
@@ -93,7 +93,7 @@ private struct Mirror: Sendable {
         Key(newPrefix.bytes + key.bytes.dropFirst(prefix.bytes.count))
     }
 
-    /// Returns the revision of the copy.
+    /// Copies the existing keys, and returns the source revision at which they were read.
     private func copyKeys() async throws(EtcdError) -> Int64 {
         var request = RangeRequest(range)
         request.limit = Self.pageKeys

@@ -61,6 +61,6 @@ func putRequest(
 }
 
 extension Result where Success == Int64, Failure == GoText.NumberError {
-    /// The message of a failed conversion to a number.
+    /// The error message if parsing the number failed, or else an empty string.
     var failureText: String { if case .failure(let error) = self { error.text } else { "" } }
 }

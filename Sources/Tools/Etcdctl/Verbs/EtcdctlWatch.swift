@@ -28,7 +28,7 @@ private struct WatchOrder {
     /// The command to run for each event; empty if there is none.
     var command: [String]
 
-    /// Reads flags and arguments; the environment may name the keys instead.
+    /// Reads the flags and arguments. The keys may also come from environment variables.
     ///
     /// Upstream: `parseWatchArgs`, `getWatchChan`.
     init(_ flags: ParsedFlags, _ environment: [String: String]) throws(Exit) {

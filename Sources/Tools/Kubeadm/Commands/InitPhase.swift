@@ -1,4 +1,4 @@
-/// A phase of `kubeadm init`. Order: as they run.
+/// A phase of `kubeadm init`. The cases are in the order in which the phases run.
 enum InitPhase: String, CaseIterable {
     case preflight, certs, kubeconfig, etcd
     case controlPlane = "control-plane", kubeletStart = "kubelet-start", waitControlPlane =

@@ -5,7 +5,7 @@ import Machine
 import Simulation
 import Userland
 
-/// kubeadm's writes to the cluster. They are tried again for a minute; a dry run only prints them.
+/// kubeadm's writes to the cluster. A failed write is retried for a minute. A dry run only prints the writes.
 struct KubeadmAPI {
     /// Nil in a dry run.
     let client: KubeClient?
@@ -27,7 +27,7 @@ struct KubeadmAPI {
         }
     }
 
-    /// Applies an add-on, and keeps what users have changed: its configuration, address and replicas.
+    /// Applies an add-on, but keeps the settings that users may have changed: configuration, address and replicas.
     func apply(addOn objects: [Value], replacesConfiguration: Bool = false) async throws {
         for var object in objects {
             if object["kind"] == "Deployment", let client,
@@ -63,7 +63,7 @@ struct KubeadmAPI {
         }
     }
 
-    /// Repeats `work` while the server does not answer, or answers with one of the reasons `also`.
+    /// Retries `work` while the server does not answer, or fails with one of the reasons in `also`.
     func retrying<Result>(also: [Status.Reason] = [], _ work: () async throws -> Result)
         async throws -> Result
     {
@@ -109,8 +109,8 @@ extension KubeClient {
         try await patch(Node.self, name: node.metadata.name, change)
     }
 
-    /// Returns whether the object was missing. Reads it first, because creating an existing Service
-    /// would fail on its address, not on its name.
+    /// Creates the object if it is missing. Returns true if it was missing. Checks with a GET first, because creating
+    /// an existing Service would fail with an address conflict instead of a name conflict.
     @discardableResult
     package func createIfMissing(_ object: Value, definedBy definitions: [Value] = []) async throws
         -> Bool

@@ -92,7 +92,8 @@ extension KubeadmProgram {
         ])
     }
 
-    /// Replaces a certificate by one with a new key and the same names; false if it is missing, or its CA is external.
+    /// Reissues a certificate with a new key and the same names. Returns false if the certificate is missing or its CA
+    /// is external.
     @discardableResult
     func renew(
         _ certificate: KubeadmCertificate, as configuration: KubeadmConfiguration, _ call: Call

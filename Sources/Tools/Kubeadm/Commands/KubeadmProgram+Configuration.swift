@@ -109,7 +109,7 @@ extension KubeadmProgram {
         return documents
     }
 
-    /// A part of a v1beta3 document in the form of v1beta4, where extra arguments are lists.
+    /// Converts part of a v1beta3 document to v1beta4, in which extra arguments are lists.
     private static func migrated(_ value: Value) -> Value {
         guard let fields = value.object else { return value }
         var new = value
@@ -128,7 +128,7 @@ extension KubeadmProgram {
     ]
     .map { "nodeRegistration." + $0 }
 
-    /// The kubelet and kube-proxy check their own documents.
+    /// The simulated fields of each document. The kubelet and kube-proxy check their own documents.
     private static let simulatedFields: [Document: [String]] = [
         .cluster: [
             "kubernetesVersion", "certificateValidityPeriod", "clusterName", "controlPlaneEndpoint",
@@ -159,7 +159,7 @@ extension KubeadmProgram {
             "proxy.disabled", "skipPhases",
         ] + ["apiServer", "controllerManager", "scheduler", "etcd.local"].map { $0 + ".extraEnvs" }
 
-    /// The paths below `path` at which `value` differs from `usual` but has no effect.
+    /// The paths of the fields below `path` that differ from `usual` but are not simulated.
     private static func fields(
         of value: Value?, unlike usual: Value?, besides simulated: [String], at path: [String] = []
     )
@@ -206,7 +206,7 @@ extension KubeadmProgram {
         configuration.port = number
     }
 
-    /// The fields of `document` that flags set. Shape of `flags`: a flag's name, and its field's path.
+    /// Builds a document from the given flags. `flags` maps each flag's name to the path of its field.
     static func document(from options: Options, _ flags: KeyValuePairs<String, String>) -> Value {
         flags.reduce([:]) { document, flag in
             guard let text = options[flag.key] else { return document }
@@ -263,7 +263,7 @@ extension KubeadmProgram {
             _ = try await request(options, call)
             try await call.print("ok")
         case ["images", "list"]:
-            // Any version can be listed, also one whose images do not exist here.
+            // This command accepts any version, even one whose images do not exist here.
             let named = options["kubernetes-version"].flatMap(KubernetesVersion.init)?.description
             let asked =
                 if let named { named } else {

@@ -23,7 +23,7 @@ extension KubeadmProgram {
             authorities: certificates("ca"), call.process)
     }
 
-    /// A member with a quorum, and its member list. The addresses come from the etcd pods' annotations.
+    /// Finds a member that has a quorum, and lists all members. The addresses come from the etcd pods' annotations.
     private func etcd(_ admin: KubeClient, _ call: Call) async throws -> (
         service: any EtcdService, members: [StoreMember]
     ) {
@@ -47,7 +47,7 @@ extension KubeadmProgram {
         _ = try await etcd(admin, call)
     }
 
-    /// Adds a learner, which cannot break the quorum, starts it, and promotes it once it has caught up.
+    /// Adds a member as a learner, which cannot break the quorum. Starts the member, and promotes it once caught up.
     func joinEtcd(_ setup: NodeSetup, _ admin: KubeClient, _ call: Call) async throws {
         let (service, members) = try await etcd(admin, call)
         var own = members.first { $0.peerURLs.contains(peerURL) }

@@ -13,7 +13,7 @@ import Userland
 ///
 /// Upstream: kubernetes cmd/kubeadm/app/cmd/init.go, app/cmd/phases/init.
 extension KubeadmProgram {
-    /// What the flags or the file of `kubeadm init` ask for.
+    /// The settings for `kubeadm init`, from its flags or its configuration file.
     struct InitRequest {
         var configuration: KubeadmConfiguration
         /// The `InitConfiguration`.
@@ -258,7 +258,7 @@ extension KubeadmProgram {
         try await show(ControlPlanePods.directory + "/etcd.yaml", setup, call)
     }
 
-    /// Prints the file that a dry run has written instead of `path`.
+    /// Prints the file that a dry run has written in place of `path`.
     private func show(_ path: String, _ setup: NodeSetup, _ call: Call) async throws {
         guard let text = node.files.text(setup.place(of: path)) else { return }
         try await call.write("[dryrun] Would write file \"\(path)\" with content:\n\(text)".utf8)
@@ -288,7 +288,7 @@ extension KubeadmProgram {
         ])
     }
 
-    /// Moves the kubelet's certificate from its kubeconfig to the separate file that rotation replaces.
+    /// Moves the kubelet's certificate out of its kubeconfig into a separate file, which rotation can replace.
     private func finalizeKubelet(_ call: Call) async throws {
         let config = try cluster.kubeconfig(at: KubeletFiles.kubeconfig, call.process)
         let identity = try Identity(

@@ -58,7 +58,7 @@ extension KubeadmProgram {
         ])
     }
 
-    /// The `JoinConfiguration` of the flags or of `--config`, and the checks to ignore.
+    /// Returns the `JoinConfiguration`, built from the flags or read from `--config`, and the checks to ignore.
     private func joinRequest(_ arguments: [String], _ call: Call) async throws -> (Value, [String])
     {
         let flags: KeyValuePairs = [
@@ -177,7 +177,7 @@ extension KubeadmProgram {
                 == nil
     }
 
-    /// Reads `cluster-info` anonymously, and returns the address and the CA in it once token and pin confirm them.
+    /// Reads `cluster-info` anonymously, verifies it with the token and the pins, and returns its address and CA.
     private func discover(_ server: String, token: String, pins: [String], _ call: Call)
         async throws -> (server: String, authority: [UInt8])
     {
@@ -187,8 +187,8 @@ extension KubeadmProgram {
         let (id, secret) = try Self.parts(of: token)
         let client = try cluster.client(
             KubectlConfig(server: server, insecureSkipTLSVerify: true), call.process, version: nil)
-        // The signature of a new token takes a moment, or up to a minute while the controller manager starts.
-        // kubeadm tries for five minutes, but here a token that does not exist is refused at once.
+        // Signing with a new token takes a moment, or up to a minute if the controller manager is still starting. The
+        // real kubeadm retries for five minutes, but here a nonexistent token is refused at once.
         try await call.sleep(.seconds(1))
         for _ in 0..<12 where isUnsigned(id) { try await call.sleep(.seconds(5)) }
         let info: ConfigMap

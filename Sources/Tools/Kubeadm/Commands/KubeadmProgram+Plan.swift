@@ -6,7 +6,7 @@ import Userland
 ///
 /// Upstream: kubernetes cmd/kubeadm/app/cmd/upgrade/plan.go.
 extension KubeadmProgram {
-    /// Without `named`, the target is the newest release that this kubeadm knows of.
+    /// If `named` is nil, the target is the newest release that this kubeadm knows of.
     func plan(_ named: KubernetesVersion?, _ call: Call) async throws {
         try await call.print("[preflight] Running pre-flight checks.")
         let configuration = try await configuration(

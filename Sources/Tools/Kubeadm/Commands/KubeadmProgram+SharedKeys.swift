@@ -6,7 +6,7 @@ import PKI
 import Simulation
 import Userland
 
-/// How the keys that all control-plane nodes share get to a new one: encrypted, in the Secret `kubeadm-certs`.
+/// Transfers the shared control-plane keys to a new node. They are stored encrypted in the Secret `kubeadm-certs`.
 ///
 /// Upstream: kubernetes cmd/kubeadm/app/phases/copycerts.
 extension KubeadmProgram {

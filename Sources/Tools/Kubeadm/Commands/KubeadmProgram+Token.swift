@@ -92,7 +92,7 @@ extension KubeadmProgram {
         return unit.map { "\(seconds / $0.0)\($0.1)" } ?? "<invalid>"
     }
 
-    /// The Secret of a token. `life` defaults to one day. Only a token that `isUsable` allows a join.
+    /// Builds a token's Secret. `life` defaults to one day. Nodes can join with it only if `isUsable` is true.
     func secret(of token: String, life: String?, description: String?, isUsable: Bool = true) throws
         -> Value
     {

@@ -184,7 +184,7 @@ extension KubeadmProgram {
             client(Self.adminKubeconfig, call), call)
     }
 
-    /// The kubelet's flags stay as they are.
+    /// Backs up and rewrites the kubelet's configuration file. The kubelet's flags do not change.
     private func upgradeKubeletConfiguration(_ configuration: KubeadmConfiguration, _ call: Call)
         async throws
     {
@@ -205,8 +205,8 @@ extension KubeadmProgram {
 
     // MARK: - Static pods
 
-    /// A component whose manifest stays the same is not restarted, and keeps its certificates. etcd's manifest
-    /// seldom changes, so etcd is restarted with the API server.
+    /// A component whose manifest is unchanged is not restarted, and keeps its certificates. The exception is etcd: its
+    /// manifest seldom changes, so it is also restarted whenever the API server's manifest changes.
     private func upgradeControlPlane(
         to configuration: KubeadmConfiguration, _ options: Options, _ call: Call
     ) async throws {

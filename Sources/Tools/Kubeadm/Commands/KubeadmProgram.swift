@@ -130,7 +130,7 @@ package struct KubeadmProgram: Applet {
         }
     }
 
-    /// The phases that write this machine's files.
+    /// Returns the `NodeSetup` whose phases write this machine's files.
     func setup(_ configuration: KubeadmConfiguration) -> NodeSetup {
         NodeSetup(
             configuration: configuration, layout: cluster.layout, files: node.files,

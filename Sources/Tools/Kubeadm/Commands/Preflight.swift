@@ -3,7 +3,7 @@ import Machine
 import PodNetwork
 import Userland
 
-/// The checks with which kubeadm begins. Each method adds those of one kind of node, in kubeadm's order.
+/// kubeadm's preflight checks. Each method adds the checks for one kind of node, in kubeadm's order.
 ///
 /// Upstream: kubernetes cmd/kubeadm/app/preflight/checks.go.
 struct Preflight {
@@ -18,7 +18,7 @@ struct Preflight {
 
     init(_ node: any KubeadmHost) { self.node = node }
 
-    /// `isFirst` for `kubeadm init`.
+    /// Adds the checks for a control-plane node. `isFirst` is true for `kubeadm init`.
     mutating func checkControlPlane(
         _ configuration: KubeadmConfiguration, kubeadm: KubernetesVersion, isFirst: Bool
     ) {
@@ -131,7 +131,7 @@ struct Preflight {
 
     /// Prints what was found.
     ///
-    /// - Throws: If that is an error which `ignored` does not name.
+    /// - Throws: If the checks found an error that is not in `ignored`.
     func report(ignoring ignored: [String], _ call: Call) async throws {
         let ignored = ignored.map { $0.lowercased() }
         var errors: [String] = []

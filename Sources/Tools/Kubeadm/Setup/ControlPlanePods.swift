@@ -14,12 +14,12 @@ package struct ControlPlanePods {
 
     let layout: any ClusterLayout
     let configuration: KubeadmConfiguration
-    /// The `NAME=URL` of etcd's other members, on a node that joins them.
+    /// The `NAME=URL` of each existing etcd member, if this node joins an etcd cluster.
     var etcdPeers: [String] = []
 
     private var pki: String { NodeSetup.pki }
 
-    /// The pods without `extraArgs` and `extraVolumes`. Order: as kubeadm upgrades them.
+    /// The pods without `extraArgs` and `extraVolumes`, in the order in which kubeadm upgrades them.
     private var plain: [StaticPod] {
         (layout.hasExternalEtcd ? [] : [etcd]) + [apiServer, controllerManager]
             + (layout.hasNodes ? [scheduler] : [])
@@ -36,7 +36,7 @@ package struct ControlPlanePods {
         return plain.map { $0.extended(by: parts[$0.name] ?? nil) }
     }
 
-    /// The directories of the host that the pods mount, besides Kubernetes' own.
+    /// The host directories that the pods mount in addition to the Kubernetes directories.
     package static var hostDirectories: [String] { (trustMounts + [volumePlugins]).map(\.path) }
 
     private static let trustMounts: [StaticPod.Mount] = [
@@ -116,7 +116,7 @@ package struct ControlPlanePods {
                 "--requestheader-username-headers=X-Remote-User",
             ] + Self.chosenFlags(ofAPIServer: layout),
             mounts: (Self.trustMounts + [.init("k8s-certs", pki)]).sorted(),
-            // AlwaysAllow turns off anonymous requests, which the kubelet's probes need.
+            // AlwaysAllow disables anonymous requests. The kubelet's probes depend on those, so omit the probes.
             probes: layout.authorizationModes.contains("AlwaysAllow")
                 ? nil
                 : .init(

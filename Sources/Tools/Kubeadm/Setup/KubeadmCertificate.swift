@@ -4,10 +4,10 @@ package import PKI
 package struct KubeadmCertificate: Sendable {
     /// The path below `pki` without an extension, or the name of a kubeconfig.
     let file: String
-    /// The `file` of its CA.
+    /// The `file` of the CA that signs this certificate.
     let authority: String
     let purpose: CertificateAuthority.Purpose
-    /// The static pod that uses it, and is restarted at an upgrade; nil for a user's certificate.
+    /// The static pod that uses the certificate and is restarted during an upgrade; nil for a user's certificate.
     let component: String?
     /// The description that `kubeadm certs renew` prints after `certificate `.
     let title: String
@@ -29,7 +29,7 @@ package struct KubeadmCertificate: Sendable {
 
     private static let embedded = "embedded in the kubeconfig file for the"
 
-    /// The authorities by their `file`, each with its common name.
+    /// The `file` and the common name of each CA.
     static let authorities = [
         "ca": "kubernetes", "front-proxy-ca": "front-proxy-ca", "etcd/ca": "etcd-ca",
     ]
@@ -37,7 +37,7 @@ package struct KubeadmCertificate: Sendable {
     /// kubeadm does not renew this certificate, because the kubelet rotates its own.
     static let kubelet = KubeadmCertificate("kubelet.conf", nil, "")
 
-    /// One of `all`, or else the kubelet's.
+    /// The certificate in `all` with this `file`, or else the kubelet's certificate.
     package static func named(_ file: String) -> KubeadmCertificate {
         all.first { $0.file == file } ?? kubelet
     }
@@ -75,7 +75,7 @@ package struct KubeadmCertificate: Sendable {
         }
     }
 
-    /// Order: by name.
+    /// The certificates, sorted by name.
     static let all: [KubeadmCertificate] = [
         .init("admin.conf", nil, "\(embedded) admin to use and for kubeadm itself"),
         .init("apiserver", "kube-apiserver", "for serving the Kubernetes API", for: .server),

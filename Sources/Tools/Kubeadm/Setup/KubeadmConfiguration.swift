@@ -5,7 +5,7 @@ package import Encoding
 import Machine
 import Simulation
 
-/// All that kubeadm needs to set up one node: the cluster's configuration, the kubelet's, and the node's own.
+/// The configuration that kubeadm needs to set up one node. It has cluster, kubelet and node settings.
 package struct KubeadmConfiguration: Sendable {
     /// The `ClusterConfiguration`, with its defaults.
     var cluster: Value
@@ -53,7 +53,7 @@ package struct KubeadmConfiguration: Sendable {
 
     private static let shortKubelet = Document.parse(Embedded.kubeletConfigShort)
 
-    /// kubeadm's defaults for `node`, with what `cluster` and `kubelet` set.
+    /// Merges the settings in `cluster` and `kubelet` over kubeadm's defaults for `node`.
     init(_ node: any KubeadmHost, cluster: Value, kubelet: Value = [:]) {
         name = node.name
         address = node.address

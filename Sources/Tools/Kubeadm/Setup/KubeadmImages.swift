@@ -4,7 +4,7 @@ package enum KubeadmImages {
     package static let dns = "registry.k8s.io/coredns/coredns:v1.14.2"
     package static let pause = "registry.k8s.io/pause:3.10.2"
 
-    /// The image of a program of Kubernetes, such as `kube-proxy`.
+    /// The image name for a Kubernetes component, such as `kube-proxy`.
     package static func component(_ name: String, version: String) -> String {
         "registry.k8s.io/\(name):\(version)"
     }

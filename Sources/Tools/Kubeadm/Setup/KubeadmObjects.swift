@@ -3,7 +3,7 @@ import APIServer
 import AddOnSupport
 import Encoding
 
-/// The objects that `kubeadm init` creates. A ready cluster gets them from here, too.
+/// The objects that `kubeadm init` creates. A cluster that starts ready also gets its objects from this type.
 ///
 /// Differs: the API server itself creates kubeadm's roles and bindings. A ready cluster with one control plane has
 /// no ConfigMap `kubelet-config` until it is upgraded; `kubeadm join` then writes the usual configuration.
@@ -50,7 +50,7 @@ package struct KubeadmObjects: Sendable {
         }
     }
 
-    /// The YAML of an add-on's roles and bindings: those whose names contain `name`.
+    /// The YAML of an add-on's roles and bindings: the documents that contain `name`.
     package static func access(ofAddOn name: String) -> String {
         Embedded.addOnAccess.split(separator: "---\n").filter { $0.contains(name) }.map {
             $0 + "---\n"

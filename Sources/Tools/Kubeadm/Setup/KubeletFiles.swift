@@ -13,7 +13,7 @@ package enum KubeletFiles {
     package static let authority = "/etc/kubernetes/pki/ca.crt"
     private static let units = "/usr/lib/systemd/system"
 
-    /// Writes the unit of a service that runs `command`. Unit: of `pause`: seconds before a restart.
+    /// Writes the unit of a service that runs `command`. `pause` is the restart delay in seconds.
     package static func installUnit(
         _ name: String, _ description: String, _ command: String, pause: Int, in files: FileSystem
     )

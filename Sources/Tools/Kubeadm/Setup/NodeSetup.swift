@@ -4,7 +4,7 @@ package import Machine
 import PKI
 package import Simulation
 
-/// The phases of kubeadm that write a node's files. A ready cluster's machines get theirs from here, too.
+/// The kubeadm phases that write a node's files. They also write the files of a cluster that starts ready.
 ///
 /// Each function returns the lines that kubeadm prints for it.
 ///
@@ -16,7 +16,7 @@ package struct NodeSetup: Sendable {
     let simulation: Simulation
     /// The keys of a ready cluster, which are used instead of new ones.
     let keys: (any ReadyKeys)?
-    /// The folder that takes all files of a dry run.
+    /// The folder to which a dry run writes all its files.
     var dryRunFolder: String?
 
     package init(
@@ -31,7 +31,7 @@ package struct NodeSetup: Sendable {
     }
 
     package static let pki = "/etc/kubernetes/pki"
-    /// Order: as `kubeadm init` makes them.
+    /// The certificates, in the order in which `kubeadm init` creates them.
     package static let certificates = [
         "ca", "apiserver", "apiserver-kubelet-client", "front-proxy-ca", "front-proxy-client",
         "etcd/ca",
@@ -50,7 +50,7 @@ package struct NodeSetup: Sendable {
     var kubeconfigFolder: String { dryRunFolder ?? "/etc/kubernetes" }
     var manifestFolder: String { dryRunFolder ?? ControlPlanePods.directory }
 
-    /// Where a file of the kubelet is written.
+    /// Returns where to write the kubelet file `path`. A dry run writes the file to `dryRunFolder`.
     func place(of path: String) -> String {
         dryRunFolder.map { "\($0)/\(Path.name(path))" } ?? path
     }
@@ -177,7 +177,7 @@ package struct NodeSetup: Sendable {
         return ["[kubelet-start] Writing kubelet environment file with flags to file \"\(path)\""]
     }
 
-    /// Writes this node's kubelet settings, and the cluster's configuration merged with them.
+    /// Writes this node's own kubelet settings, then the cluster's kubelet configuration with those settings merged in.
     package func writeKubeletConfiguration() throws(FileError) -> [String] {
         let own = place(of: KubeletFiles.instance)
         let whole = place(of: KubeletFiles.configuration)

@@ -8,11 +8,11 @@ struct StaticPod {
     var requests: [String: String]
     var annotations: [String: String] = [:]
     var flags: [String]
-    /// Order: as in the container.
+    /// The mounts, in the order in which the container lists them.
     var mounts: [Mount]
     var probes: Probes?
 
-    /// A path of the host in the container. Order: by name.
+    /// A host path that is mounted into the container. Mounts are sorted by name.
     struct Mount: Comparable {
         var name: String
         var path: String
@@ -48,7 +48,7 @@ struct StaticPod {
 
     var path: String { "\(ControlPlanePods.directory)/\(name).yaml" }
 
-    /// Order: by name, as kubeadm sorts them.
+    /// The flags sorted by name, as kubeadm sorts them.
     private var sortedFlags: [String] {
         flags.sorted { $0.prefix { $0 != "=" } < $1.prefix { $0 != "=" } }
     }

@@ -1,6 +1,6 @@
 import API
 
-/// `create namespace`, `serviceaccount`, `token`, and the kinds of RBAC.
+/// The `create` subcommands for namespaces, service accounts, tokens and RBAC objects.
 enum CreateAccess {
     private static let group = "rbac.authorization.k8s.io"
 
@@ -137,9 +137,9 @@ enum CreateAccess {
         return rules
     }
 
-    /// The group and the plural of `pods/log`, `deployments.apps`, `*.apps`.
+    /// Resolves a word such as `pods/log`, `deployments.apps` or `*.apps` to a group and a plural name.
     ///
-    /// `*` alone means the resources of the core group; those of all groups are `*.*`.
+    /// `*` alone means all resources of the core group. `*.*` means all resources of all groups.
     private static func resolve(
         _ word: String, _ invocation: Invocation
     ) async throws(KubectlError) -> (String, String) {
@@ -154,7 +154,7 @@ enum CreateAccess {
         return (mapping.resource.group, mapping.resource.resource + subresource)
     }
 
-    /// `*` alone if it is among `texts`, since it includes the others.
+    /// Removes duplicates. If `texts` contains `*`, returns only `*`, because it includes all other values.
     private static func unique(orWildcard texts: [String]) -> [String] {
         texts.contains("*") ? ["*"] : unique(texts)
     }

@@ -1,9 +1,9 @@
 import API
 
-/// `create ingress`: each `--rule` is a path of a host and the Service behind it.
+/// `create ingress`: each `--rule` maps a host and a path to a Service.
 ///
-/// `shop.example.com/cart*=cart:8080,tls=secret`: a star makes the path a prefix; with `tls` the
-/// host is served over TLS, by the certificate of that secret if one is named.
+/// In `shop.example.com/cart*=cart:8080,tls=secret`, the `*` makes the path a prefix. `tls` enables TLS for the host,
+/// using the certificate in the named Secret, if any.
 enum CreateIngress {
     static let spec = CreateGenerators.generator(
         "ingress", aliases: ["ing"], summary: "Create an ingress with the specified name",
@@ -68,7 +68,7 @@ enum CreateIngress {
         }
     }
 
-    /// `web:80` or `web:http`; nil for anything else.
+    /// Parses a backend such as `web:80` or `web:http`; nil for anything else.
     private static func backend(_ text: String) -> Value? {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
         guard parts.count == 2, !parts[0].isEmpty, !parts[1].isEmpty else { return nil }

@@ -42,7 +42,7 @@ enum CreateService {
         return object
     }
 
-    /// `80:8080`, `80`, `80:name`.
+    /// Parses a port such as `80:8080`, `80` or `80:name`.
     private static func port(_ text: String, _ flags: FlagValues) throws(KubectlError) -> Value {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
         guard let number = Int64(parts[0]), (1...65535).contains(number), parts.count <= 2 else {

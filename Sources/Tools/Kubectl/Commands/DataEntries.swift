@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// The keys and contents that `--from-literal`, `--from-file` and `--from-env-file` give.
+/// The keys and values given with `--from-literal`, `--from-file` and `--from-env-file`.
 struct DataEntries {
     private var entries: [String: [UInt8]] = [:]
     private let owner: String
@@ -122,7 +122,7 @@ struct DataEntries {
     /// All contents in base64, for a Secret.
     var encoded: Object { Object(sorted.map { ($0.key, .string(Base64.encode($0.value))) }) }
 
-    /// Contents that are text, and those that are not, for a ConfigMap.
+    /// The contents for a ConfigMap, separated into text and binary data.
     var separated: (texts: Object, binary: Object) {
         var texts = Object()
         var binary = Object()

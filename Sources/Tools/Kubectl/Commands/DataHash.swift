@@ -14,7 +14,7 @@ enum DataHash {
         return object
     }
 
-    /// Ten characters. Hexadecimal digits that could form offensive words are replaced.
+    /// A ten-character hash. Hexadecimal digits that could form offensive words are replaced.
     static func hash(_ object: Value, _ name: String) -> String {
         var content: Value = [
             "kind": object["kind"] ?? "", "name": .string(name), "data": object["data"] ?? [:],

@@ -8,7 +8,7 @@ struct DebugProfile: Sendable {
     var securityContext: Value?
     /// The security context on a node. There, the profile `general` does not add `SYS_PTRACE`.
     var securityContextOnNode: Value?
-    /// Whether a pod on a node shares its network, processes and IPC.
+    /// Whether a debugging pod on a node shares the node's network, processes and IPC.
     var usesHost = true
     /// Whether a pod on a node has the node's files at `/host`.
     var mountsHost = true

@@ -2,7 +2,7 @@ import API
 
 /// What `create`, `run`, `expose` and `autoscale` do with an object that they have built from flags.
 extension Invocation {
-    /// `object` with the namespace of `-n`. The namespace of a context is not written into it.
+    /// `object` with the namespace from `-n`. The context's namespace is never written into the object.
     func withNamespaceOfFlag(_ object: Value) -> Value {
         guard let namespace = globalFlags.string("namespace"), !namespace.isEmpty else {
             return object

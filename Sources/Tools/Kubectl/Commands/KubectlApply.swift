@@ -208,7 +208,7 @@ private struct ClientSideApply {
 
 /// The patch computed from the last applied, the live and the desired configuration.
 enum ThreeWayPatch {
-    /// The patch and its media type. `modified` is what is wanted, `last` the annotation's text.
+    /// Returns the patch and its media type. `modified` is the desired object; `last` is the annotation's text.
     static func make(
         _ mapping: ResourceMapping, last: String?, modified: Value, current: Value
     ) throws(KubectlError) -> (patch: Value, type: String) {

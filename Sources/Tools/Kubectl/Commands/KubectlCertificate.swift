@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// `kubectl certificate approve|deny`: decides about requests for certificates.
+/// `kubectl certificate approve|deny`: approves or denies certificate signing requests.
 ///
 /// Upstream: kubectl pkg/cmd/certificates.
 enum KubectlCertificate {

@@ -57,7 +57,7 @@ enum KubectlConfigCommand {
         try await invocation.printData(try printer.text(value, displayName: "config/<unknown>"))
     }
 
-    /// One context, and the cluster and user that it names.
+    /// Reduces a kubeconfig to one context, and to that context's cluster and user.
     private static func minified(
         _ value: Value, to name: String, _ file: Kubeconfig
     ) throws(KubectlError) -> Value {
@@ -76,7 +76,7 @@ enum KubectlConfigCommand {
         return value
     }
 
-    /// Certificates, keys and tokens are not shown.
+    /// Returns the kubeconfig with its certificates, keys and tokens hidden.
     private static func redacted(_ value: Value) -> Value {
         switch value {
         case .array(let items): return .array(items.map(redacted))

@@ -128,7 +128,7 @@ enum KubectlConfigEntries {
         guard let path = invocation.flags.string(flag) else { return }
         let absolute = invocation.environment.absolute(path)
         guard invocation.flags.bool("embed-certs") else {
-            // Paths next to the kubeconfig are relative, so that both can be moved together.
+            // A file in the kubeconfig's folder gets a relative path, so that both files can be moved together.
             let folder = FilePath.parent(invocation.environment.absolute(kubeconfig)) + "/"
             let isBeside = absolute.hasPrefix(folder)
             entry[flag] = .string(isBeside ? String(absolute.dropFirst(folder.count)) : absolute)

@@ -1,6 +1,6 @@
 import API
 
-/// `kubectl create -f`: objects from files; its subcommands make objects from flags.
+/// `kubectl create -f`: creates objects from files. The subcommands of `create` build objects from flags.
 enum KubectlCreate {
     static let spec = CommandSpec(
         "create", summary: "Create a resource from a file or from stdin",

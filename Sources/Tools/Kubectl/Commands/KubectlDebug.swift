@@ -70,7 +70,7 @@ enum KubectlDebug {
         }
     }
 
-    /// `web`, `pod/web` or `node/n1`.
+    /// Finds the object that an argument such as `web`, `pod/web` or `node/n1` names.
     private static func target(
         _ word: String, _ invocation: Invocation
     ) async throws(KubectlError) -> ResourceInfo {

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// `kubectl diff`: what applying the files would change, found out by a dry run on the server.
+/// `kubectl diff`: uses a server-side dry run to show what applying the files would change.
 ///
 /// Exit code 1 means that there is a difference.
 ///
@@ -60,7 +60,7 @@ enum KubectlDiff {
 
     // MARK: - The two versions
 
-    /// The live object, which is nil if it does not exist, and the object after the apply.
+    /// Returns the live object (nil if it does not exist), and the object as it would be after the apply.
     private static func versions(
         of info: ResourceInfo, _ invocation: Invocation
     ) async throws(KubectlError) -> (live: Value?, merged: Value) {
@@ -132,7 +132,7 @@ enum KubectlDiff {
         return Formats.yaml(object)
     }
 
-    /// `apps.v1.Deployment.default.web`.
+    /// The object's name in the diff, such as `apps.v1.Deployment.default.web`.
     private static func name(of info: ResourceInfo) -> String {
         let kind = info.mapping.groupVersionKind
         let group = kind.group.isEmpty ? "" : kind.group + "."

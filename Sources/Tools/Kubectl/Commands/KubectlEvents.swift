@@ -86,7 +86,7 @@ enum KubectlEvents {
     }
 }
 
-/// The columns of `kubectl events`, which grow as a watch goes on.
+/// The table of `kubectl events`. During a watch, its columns widen as needed.
 private struct EventTable {
     private let invocation: Invocation
     private let showsNamespace: Bool

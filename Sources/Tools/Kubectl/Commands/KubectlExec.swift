@@ -36,7 +36,7 @@ enum KubectlExec {
 }
 
 extension KubectlExec {
-    /// The container for a command: the one from `-c`, which the server validates, or the first.
+    /// Returns the container that `-c` names, or else the first one. Validating `-c` is left to the server.
     ///
     /// - Throws: If the pod has completed.
     static func container(
@@ -51,7 +51,7 @@ extension KubectlExec {
         return try await PodTarget.container(of: pod, invocation)
     }
 
-    /// The pod that the command line names, or the file after `-f`.
+    /// The pod that the arguments name, or the pod in the file that `-f` names.
     private static func pod(
         _ target: String?, _ invocation: Invocation
     ) async throws(KubectlError) -> ResourceInfo {
@@ -111,7 +111,7 @@ enum KubectlAttach {
         try await command.run()
     }
 
-    /// Runs `body`, which waits for a new container. That container's actions count as effects of the typed command.
+    /// Runs `body`, which waits for a new container. The container's actions are attributed to the typed command.
     static func awaiting(
         _ container: String, of pod: ResourceInfo, _ invocation: Invocation,
         _ body: () async throws(KubectlError) -> Void
@@ -125,7 +125,7 @@ enum KubectlAttach {
         _ pod: ResourceInfo, container: String? = nil, _ invocation: Invocation,
         hasEnded: (Value) -> Bool
     ) async throws(KubectlError) {
-        // A real attach takes about this long, so the output of a short command is shown whole.
+        // A real attach takes about this long. The delay lets a short command finish, so all its output is shown.
         do { try await invocation.simulation.sleep(for: .milliseconds(500)) } catch {
             throw .interrupted
         }
@@ -151,9 +151,9 @@ enum KubectlAttach {
     }
 }
 
-/// Which pod, and which of its containers, `exec`, `attach` and `logs` mean.
+/// Finds the pod and the container that `exec`, `attach` and `logs` act on.
 enum PodTarget {
-    /// `web`, `pod/web`, or `deploy/web`: then one of its pods.
+    /// Finds the pod `web` or `pod/web`. For a workload such as `deploy/web`, chooses one of its pods.
     static func find(_ word: String, _ invocation: Invocation) async throws(KubectlError)
         -> ResourceInfo
     {
@@ -202,11 +202,11 @@ enum PodTarget {
         }
     }
 
-    /// Prefers a pod that runs, then one that is ready, and then, except for a log, one that is not being deleted.
+    /// Prefers a running pod, then a ready pod, and then (except for logs) a pod that is not being deleted.
     ///
     /// Upstream: kubectl pkg/util/podutils/podutils.go `ActivePods` and `ByLogging`.
     ///
-    /// Of equally good pods, kubectl takes the first by name, and not the one that has been ready for longest.
+    /// If pods are equally good, kubectl takes the first by name, not the one that has been ready the longest.
     private static func best(of pods: [ResourceInfo], forLogs: Bool) -> ResourceInfo? {
         func faults(_ info: ResourceInfo) -> [Bool] {
             let pod = Pod(info.object)
@@ -216,7 +216,7 @@ enum PodTarget {
         return pods.min { faults($0).lexicographicallyPrecedes(faults($1)) { !$0 && $1 } }
     }
 
-    /// The pods that a workload's selector chooses, by name.
+    /// The pods that a workload's selector matches, sorted by name.
     static func podsOf(
         _ owner: ResourceInfo, _ pods: ResourceMapping, _ invocation: Invocation
     ) async throws(KubectlError) -> [ResourceInfo] {
@@ -227,7 +227,8 @@ enum PodTarget {
         return try await invocation.list(pods, labels: labels)
     }
 
-    /// The requested container, or else the first, with a notice if there are several. `named` replaces `-c`.
+    /// The container from `named` or `-c`, or else the pod's annotated default container, or else the first one. Prints
+    /// a notice if it takes the first of several.
     static func container(
         of pod: ResourceInfo, named: String? = nil, _ invocation: Invocation
     ) async throws(KubectlError) -> String {

@@ -1,6 +1,6 @@
 import API
 
-/// `kubectl explain`: what a kind's fields are, as the server's OpenAPI documents tell it.
+/// `kubectl explain`: describes the fields of a kind, using the server's OpenAPI documents.
 ///
 /// Custom resources are explained like built-in ones, by the descriptions in their definitions.
 enum KubectlExplain {
@@ -45,7 +45,7 @@ enum KubectlExplain {
         try await invocation.print(text)
     }
 
-    /// The resource that `name` means, in the group and version of `--api-version` if given.
+    /// Finds the resource called `name`. With `--api-version`, searches only that group and version.
     private static func mapping(
         of name: String, _ invocation: Invocation
     ) async throws(KubectlError) -> ResourceMapping? {
@@ -58,7 +58,7 @@ enum KubectlExplain {
         }
     }
 
-    /// The types in the document of a group version.
+    /// Fetches the schemas from the OpenAPI document for `version`.
     private static func schemas(
         of version: GroupVersion, _ invocation: Invocation
     ) async throws(KubectlError) -> Object {

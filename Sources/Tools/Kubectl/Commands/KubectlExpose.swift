@@ -107,7 +107,7 @@ enum KubectlExpose {
         }
     }
 
-    /// The Service's ports. Without `--protocol`, each has the protocols that the object declares for it.
+    /// The Service's ports. Without `--protocol`, each port gets the protocols that the exposed object declares for it.
     private static func ports(of info: ResourceInfo, _ flags: FlagValues) throws(KubectlError)
         -> [Value]
     {

@@ -304,7 +304,7 @@ private struct GetObjects {
     }
 }
 
-/// `--sort-by`: numbers by size, all else as text; objects without the field come first.
+/// Implements `--sort-by`: numbers sort by value, and other values as text. Objects without the field come first.
 enum ObjectOrder {
     static func sorted<Item>(
         _ items: [Item], by path: String, of object: (Item) -> Value

@@ -83,7 +83,7 @@ private struct WatchOutput {
         if case .json = format { printsLines = showsEvents } else { printsLines = false }
     }
 
-    /// The state from which the watch starts; nothing if there is none.
+    /// Prints the objects that exist when the watch starts. Prints nothing for an empty list.
     mutating func show(list: Value) async throws(KubectlError) {
         if printsTable {
             let rows = TableFallback.table(list, now: invocation.now)

@@ -123,7 +123,7 @@ enum KubectlNodes {
         }
     }
 
-    /// Applies `key=value:effect` or `key[:effect]-`; true if it has appended a taint.
+    /// Applies `key=value:effect` or `key[:effect]-` to `taints`. Returns true if a taint was appended.
     private static func apply(
         _ change: String, to taints: inout [Value], _ node: String, _ invocation: Invocation
     ) throws(KubectlError) -> Bool {

@@ -125,8 +125,8 @@ struct ProxyServer: Sendable {
     }
 }
 
-/// Decides which requests a proxy accepts. By default, only requests for this machine's own names,
-/// and no `exec` or `attach`.
+/// Decides which requests a proxy accepts. By default, it accepts only requests addressed to this machine's own host
+/// names, and rejects `exec` and `attach`.
 ///
 /// Upstream: kubectl pkg/proxy/proxy_server.go FilterServer.
 struct ProxyFilter: Sendable {
@@ -165,7 +165,7 @@ struct ProxyFilter: Sendable {
             && paths.contains { $0(request.path) } && hosts.contains { $0(host) }
     }
 
-    /// `localhost` of `localhost:8001`.
+    /// Removes the port: `localhost:8001` becomes `localhost`.
     private static func withoutPort(_ host: String) -> String {
         guard let colon = host.lastIndex(of: ":") else { return host }
         let port = host[host.index(after: colon)...]

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// `kubectl get --raw`: what the server answers, byte by byte.
+/// `kubectl get --raw`: prints the server's response unchanged.
 enum KubectlRaw {
     static func get(_ target: String, _ invocation: Invocation) async throws(KubectlError) {
         try await show(try await request("GET", target, nil, invocation), invocation)

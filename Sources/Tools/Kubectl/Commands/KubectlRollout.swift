@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// `kubectl rollout`: follows and changes how a workload goes from one template to the next.
+/// `kubectl rollout`: monitors and controls a workload's rollout from one pod template to the next.
 enum KubectlRollout {
     private static let chosen: [Flag] = Invocation.fileFlags + [.string("selector", "l")]
     private static let flags: [Flag] =

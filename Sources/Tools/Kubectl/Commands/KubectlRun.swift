@@ -122,7 +122,7 @@ enum KubectlRun {
         return container
     }
 
-    /// Creates and reports the Service of `--expose`, for `pod` as it is before `--overrides`.
+    /// Creates and reports the Service for `--expose`. `pod` is the pod before `--overrides` is applied.
     private static func expose(
         _ pod: Value, _ report: inout Report, _ invocation: Invocation
     ) async throws(KubectlError) {
@@ -139,7 +139,7 @@ enum KubectlRun {
             generated: invocation.withNamespaceOfFlag(service), as: services, manager: "kubectl-run"
         )
         try await report.done(services, service, "created")
-        // Upstream prints this separator in addition to that of its printer.
+        // Upstream prints this separator in addition to the one that its YAML printer writes.
         if invocation.flags.string("output") == "yaml" { try await invocation.print("---\n") }
     }
 
@@ -194,7 +194,7 @@ enum KubectlRun {
         try await takeExitCode(of: pod, invocation)
     }
 
-    /// If the pod is not restarted, kubectl exits with the exit code of its container.
+    /// Exits with the container's exit code. Does nothing with `--leave-stdin-open` or the restart policy `Always`.
     private static func takeExitCode(
         of pod: ResourceInfo, _ invocation: Invocation
     ) async throws(KubectlError) {

@@ -51,7 +51,7 @@ enum KubectlScale {
         }
     }
 
-    /// With `--timeout`, returns once the workload has as many pods as were asked for.
+    /// With `--timeout`, waits until the workload has the requested number of pods.
     private static func wait(
         for info: ResourceInfo, _ count: Int, _ invocation: Invocation
     ) async throws(KubectlError) {

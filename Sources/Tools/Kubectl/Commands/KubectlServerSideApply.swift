@@ -50,7 +50,7 @@ struct ServerSideApply {
 
     // MARK: - Migration from client-side apply
 
-    /// Transfers the client-side manager's fields to the server-side manager; false if it has none.
+    /// Transfers the client-side manager's fields to the server-side manager. Returns false if there are none.
     private func takeOver(_ info: ResourceInfo, _ object: Value) async throws(KubectlError) -> Bool
     {
         guard invocation.flags.string("field-manager") ?? Self.manager == Self.manager,

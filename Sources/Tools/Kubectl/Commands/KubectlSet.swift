@@ -33,7 +33,7 @@ enum KubectlSet {
                 flags: common, body: serviceAccount),
         ] + KubectlSetReferences.specs)
 
-    /// Words before the first `a=b`, and the pairs.
+    /// Splits the words into resources, `a=b` pairs, and names to remove, which are written as `name-`.
     private static func split(_ words: [String]) -> (
         resources: [String], pairs: [(String, String)], removed: [String]
     ) {
@@ -85,7 +85,7 @@ enum KubectlSet {
             } else if let typed = try? Schema.shared.decode(
                 object, as: info.mapping.groupVersionKind)
             {
-                // Upstream prints its Go struct, including that struct's empty fields.
+                // Upstream prints its Go struct, including the empty fields.
                 object = typed.value
             }
             try await report.done(info.mapping, object, outcome)
@@ -126,7 +126,7 @@ enum KubectlSet {
         guard isFound else { throw .message("unable to find container named \"\(wanted)\"") }
     }
 
-    /// Whether `name` is `pattern`, in which `*` stands for any text.
+    /// Whether `name` matches `pattern`, in which `*` stands for any text.
     private static func fits(_ name: String, pattern: String) -> Bool {
         let parts = pattern.split(separator: "*", omittingEmptySubsequences: false)
         guard parts.count > 1, name.hasPrefix(parts[0]) else { return name == pattern }

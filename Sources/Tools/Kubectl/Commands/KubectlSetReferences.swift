@@ -65,7 +65,7 @@ enum KubectlSetReferences {
         }
     }
 
-    /// Sends each object as `edit` changes it. A nil result silently skips the object.
+    /// Applies `edit` to each object and sends the result. If `edit` returns nil, silently skips the object.
     private static func change(
         _ invocation: Invocation, _ words: [String], _ outcome: String,
         _ edit: (ResourceInfo) throws(KubectlError) -> Value?

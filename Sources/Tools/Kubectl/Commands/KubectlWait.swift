@@ -118,7 +118,7 @@ enum KubectlWait {
         }
     }
 
-    /// A condition about an older generation of the object does not count.
+    /// Whether the object has the condition. A condition observed for an older generation is ignored.
     private static func isMet(_ object: Value?, _ type: String, _ status: String) -> Bool {
         let generation = object["metadata"]["generation"].int
         for condition in object["status"]["conditions"].array ?? [] {

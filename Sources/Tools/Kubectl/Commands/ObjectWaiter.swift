@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Waits for something to become true of objects, by watching them.
+/// Watches objects until they meet a condition.
 struct ObjectWaiter {
     private let invocation: Invocation
 
@@ -10,7 +10,7 @@ struct ObjectWaiter {
     /// The result of checking an object.
     enum Verdict { case done, notYet, failed(KubectlError) }
 
-    /// Returns once every object is gone, or was replaced by another of its name.
+    /// Returns once every object is gone, or has been replaced by a new object with the same name.
     func waitUntilGone(_ infos: [ResourceInfo], _ timeout: Duration) async throws(KubectlError) {
         let deadline = invocation.simulation.now.advanced(by: timeout)
         for info in infos {
@@ -22,7 +22,7 @@ struct ObjectWaiter {
         }
     }
 
-    /// Calls `judge` now and after each change until it is satisfied. It gets nil for a missing object.
+    /// Calls `judge` now and after each change, until `judge` is satisfied. A missing object is passed as nil.
     ///
     /// - Throws: `timed out waiting for the condition on ...` at the deadline.
     func wait(
@@ -42,7 +42,7 @@ struct ObjectWaiter {
         }
     }
 
-    /// Runs `body` until the deadline; false if the deadline came first.
+    /// Runs `body` until the deadline at most. Returns false if `body` has not finished by then.
     func race(
         until deadline: SimulatedInstant,
         _ body: @escaping @Sendable () async throws(KubectlError) -> Void

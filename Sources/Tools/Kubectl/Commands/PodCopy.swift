@@ -2,8 +2,8 @@ import API
 
 /// `kubectl debug --copy-to`: a copy of a pod for debugging.
 ///
-/// The copy has no labels, so that no Service or controller selects it, and no probes, so that it
-/// is not killed during debugging. With `--set-image` alone it keeps both, as upstream's does.
+/// The copy has no labels, so that no Service or controller selects it, and no probes, so that it is not killed during
+/// debugging. With only `--set-image`, the copy keeps its labels and probes, as it does upstream.
 struct PodCopy {
     private let options: DebugOptions
     private var flags: FlagValues { options.invocation.flags }
@@ -57,7 +57,7 @@ struct PodCopy {
         }
     }
 
-    /// Changes the container that has the debugging container's name, or adds one.
+    /// Turns the container with the chosen name into the debugging container, or adds one if none has that name.
     private func debug(_ containers: inout [Value]) throws(KubectlError) {
         guard hasDebugger else { return }
         var wanted = try options.newContainer()

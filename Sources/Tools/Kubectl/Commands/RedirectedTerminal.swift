@@ -1,6 +1,6 @@
 import Simulation
 
-/// A terminal whose keyboard is that of the learner and whose screen is a pipe or a file:
+/// A terminal that reads the learner's keyboard, but writes to a pipe or a file, as in
 /// `kubectl exec -it web -- env | grep HOME`.
 ///
 /// When the output of `kubectl exec -it` is redirected, input is echoed on the learner's

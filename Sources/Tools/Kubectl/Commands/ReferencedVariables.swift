@@ -1,9 +1,9 @@
 import API
 import Encoding
 
-/// Variables of a container that name a key of a ConfigMap or a Secret instead of a value.
+/// Container environment variables that take their value from a ConfigMap key or a Secret key.
 enum ReferencedVariables {
-    /// What `set env --from` asks for: a variable for each key, or for those that `--keys` names.
+    /// The variables for `set env --from`: one for each key, or only for the keys that `--keys` names.
     ///
     /// Upstream: kubectl pkg/cmd/set/set_env.go RunEnv.
     static func wanted(_ invocation: Invocation) async throws(KubectlError) -> [Value] {
@@ -36,7 +36,7 @@ enum ReferencedVariables {
         return variables
     }
 
-    /// `db.host` as `DB_HOST`.
+    /// Converts a key to a variable name: `db.host` becomes `DB_HOST`.
     private static func variableName(
         of key: String, _ invocation: Invocation
     ) async throws(KubectlError) -> String {
@@ -48,7 +48,7 @@ enum ReferencedVariables {
         return name
     }
 
-    /// `configmap web, key host`: where a value comes from, in words.
+    /// Describes the source of a value, such as `configmap web, key host`.
     static func text(of source: Value) -> String {
         for (field, kind) in [("configMapKeyRef", "configmap"), ("secretKeyRef", "secret")] {
             guard let reference = source[field] else { continue }

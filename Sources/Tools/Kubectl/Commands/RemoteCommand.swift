@@ -46,7 +46,7 @@ struct RemoteCommand {
         self.wantsTerminal = wantsTerminal
     }
 
-    /// Runs it to its end.
+    /// Runs the command to completion.
     ///
     /// - Throws: `.exit` with the command's code if that is not 0, after printing a message.
     func run() async throws(KubectlError) {
@@ -86,7 +86,7 @@ struct RemoteCommand {
         return outcome
     }
 
-    /// The learner's terminal, or its keyboard alone if the output goes elsewhere.
+    /// The learner's terminal. If the output is redirected, only the terminal's keyboard is used.
     private func reachableTerminal() -> (any Terminal)? {
         let environment = invocation.environment
         guard let terminal = environment.terminal, !environment.isOutputTerminal else {
@@ -108,7 +108,7 @@ struct RemoteCommand {
         do { return try await command.start() } catch { throw .message(error.message) }
     }
 
-    /// Copies until the command has ended and all its output is written, or nobody reads that output any more.
+    /// Copies the streams until the command has ended and its output is written, or until the output has no reader.
     private func join(
         _ session: RemoteSession, input: (any ByteSource)?
     ) async -> Result<RemoteSession.Outcome, KubectlError> {
@@ -122,7 +122,7 @@ struct RemoteCommand {
                 let typing = input.map { input in
                     invocation.simulation.spawn("kubectl stdin") {
                         [simulation = invocation.simulation] in
-                        // A session that fails at once must not consume the next typed line.
+                        // Wait briefly, so that a session that fails at once does not consume the next typed line.
                         guard (try? await simulation.sleep(for: .milliseconds(1))) != nil else {
                             return
                         }

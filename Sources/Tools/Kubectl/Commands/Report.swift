@@ -6,7 +6,7 @@ struct Report {
     private let dryRun: DryRun
     private var printer: ObjectPrinter?
     private var isNameOnly = false
-    /// Set if the objects are printed as one list, at the end.
+    /// The objects to print as one list at the end; nil if each object is printed immediately.
     private var collected: [Value]?
 
     /// Reads `-o` and `--dry-run`; `asList` keeps the objects for `finish`.
@@ -26,7 +26,7 @@ struct Report {
         _ mapping: ResourceMapping, _ object: Value, _ operation: String
     ) async throws(KubectlError) {
         let name = object["metadata"]["name"].string ?? ""
-        // The answer to a Binding is a Status.
+        // The server responds to a Binding with a Status.
         let displayName =
             object["kind"] == "Status"
             ? "status/<unknown>"
@@ -54,7 +54,7 @@ struct Report {
 }
 
 extension Invocation {
-    /// The flags by which objects are printed.
+    /// The flags that control how objects are printed.
     static let printFlags: [Flag] = [
         .string("output", "o"), .string("template"), .bool("show-managed-fields"),
         .bool("allow-missing-template-keys").refused(

@@ -11,7 +11,7 @@ struct WorkloadRevision: Sendable {
     /// The annotations of the revision's ReplicaSet; nil for other revisions.
     var annotations: [String: String]?
 
-    /// The template as the workload itself had it.
+    /// The template as it originally appeared in the workload's spec.
     var original: Value {
         var template = template
         template["metadata"]["labels"]["pod-template-hash"] = nil
@@ -107,7 +107,7 @@ extension KubectlRollout {
         return out.unaligned
     }
 
-    /// `ReplicaSet.apps`.
+    /// The kind and its group, such as `ReplicaSet.apps`.
     private static func kind(_ info: ResourceInfo) -> String {
         let group = info.mapping.resource.group
         return info.mapping.kind + (group.isEmpty ? "" : "." + group)
@@ -167,7 +167,7 @@ extension KubectlRollout {
         }
     }
 
-    /// A Deployment's annotations after an undo: the old ones, except those of the controller and of `apply`.
+    /// A Deployment's annotations after an undo. Restores `old`, but keeps the controller's and `apply`'s annotations.
     private static func restored(_ old: [String: String], into current: [String: String])
         -> [String: String]
     {

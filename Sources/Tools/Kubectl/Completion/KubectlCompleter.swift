@@ -13,7 +13,7 @@ package struct KubectlCompleter {
 
     package init(_ source: any KubectlCompletionSource) { self.source = source }
 
-    /// `before` and `after` are the other words of the command, without `kubectl` itself.
+    /// Returns the completions. `before` and `after` are the words around the cursor's word, without `kubectl`.
     package func offer(
         before: [String], partial: String, after: [String] = []
     ) -> KubectlOffer {
@@ -43,7 +43,7 @@ package struct KubectlCompleter {
         "taint": ["nodes"],
     ]
 
-    /// Commands whose arguments are a type and names, or pairs of both.
+    /// Commands that take either a type followed by names, or `type/name` pairs.
     private static let typed: Set<String> = [
         "annotate", "delete", "describe", "edit", "get", "label", "patch", "set env", "set image",
         "set resources", "set serviceaccount", "wait",
@@ -108,7 +108,7 @@ package struct KubectlCompleter {
         return found.filter { !typed.contains($0) }
     }
 
-    /// The kinds. Short names need a typed letter first, or they would hide the long ones.
+    /// Completes a kind. Short names are offered only once a letter is typed, so that they do not crowd out long ones.
     private func types(_ partial: String, _ kinds: [String]?) -> [String] {
         let head = partial.lastIndex(of: ",").map { String(partial[...$0]) } ?? ""
         let tail = partial.dropFirst(head.count)
@@ -121,7 +121,7 @@ package struct KubectlCompleter {
         return words.map { head + $0 }
     }
 
-    /// `pod.spec.containers`.
+    /// Completes a field path such as `pod.spec.containers`.
     private func fields(_ partial: String) -> [String] {
         let path = partial.split(separator: ".", omittingEmptySubsequences: false).dropLast().map(
             String.init)
@@ -133,7 +133,7 @@ package struct KubectlCompleter {
         return (type?.fields ?? []).map { (path + [$0.name]).joined(separator: ".") }
     }
 
-    /// `pod/web`.
+    /// Completes a pair such as `pod/web`.
     private func pairs(
         _ partial: String, _ kinds: [String]?, _ line: KubectlLine
     ) -> [String] {
@@ -164,7 +164,7 @@ package struct KubectlCompleter {
         }
     }
 
-    /// The object that the arguments name: `web` of a command about pods, `deploy/web`, `deploy web`.
+    /// The object that the arguments refer to: `deploy/web`, `deploy web`, or just `web` in a command for pods.
     private func object(_ line: KubectlLine) -> (resource: APIResource, name: String)? {
         guard let first = line.arguments.first else { return nil }
         let parts = first.split(separator: "/", maxSplits: 1).map(String.init)

@@ -1,6 +1,6 @@
 /// `kubectl completion`: the shell script that courses tell learners to source.
 ///
-/// The script from `kubectl completion` only says that the prompt has completion built in.
+/// The script is only a comment, which says that completion is already built into the prompt.
 enum KubectlCompletion {
     static let spec = CommandSpec(
         "completion", summary: "Output shell completion code for the specified shell", body: run)

@@ -3,10 +3,10 @@ import Encoding
 
 /// The cluster data that completion needs. It must be available without sending a request.
 package protocol KubectlCompletionSource {
-    /// The namespace of commands that name none.
+    /// The namespace to use if a command does not specify one.
     var namespace: String { get }
 
-    /// What the server serves, in discovery's order.
+    /// The resources that the server serves, in discovery order.
     var resources: [APIResource] { get }
 
     /// The names of a resource's objects. `namespace` is ignored for cluster-scoped resources.
@@ -28,7 +28,7 @@ package enum KubectlOffer: Hashable, Sendable {
     case command
 }
 
-/// The parts of a kubeconfig that completion wants.
+/// The parts of a kubeconfig that completion needs.
 package struct KubeconfigNames: Sendable {
     /// The namespace of the current context; `default` if it has none.
     package private(set) var namespace = "default"
@@ -50,7 +50,7 @@ package struct KubeconfigNames: Sendable {
         if let name = context["namespace"].string, !name.isEmpty { namespace = name }
     }
 
-    /// `contexts`, `clusters` or `users`.
+    /// The entry names in `list`, which is `contexts`, `clusters` or `users`.
     package func names(of list: String) -> [String] {
         value[list].array?.compactMap { $0["name"].string } ?? []
     }

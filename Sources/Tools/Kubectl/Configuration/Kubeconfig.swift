@@ -7,8 +7,8 @@ import API
 ///   $KUBECONFIG=a:b                those of a and b that are there
 ///   ~/.kube/config                 without either
 /// ```
-/// If several files have an entry with the same name, the first wins, as for the current
-/// context. An entry is changed in the file that has it; a new one goes to the first file.
+/// If several files set the current context or have an entry with the same name, the first file wins. An existing entry
+/// is changed in the file that has it. A new entry is added to the first file.
 ///
 /// Upstream: client-go tools/clientcmd/loader.go, config.go.
 struct Kubeconfig {
@@ -82,7 +82,7 @@ struct Kubeconfig {
         place(of: name, in: list).flatMap { files[$0].entry(list, named: name)?[member] }
     }
 
-    /// The file that an entry comes from. Relative paths in the entry start there.
+    /// The file that defines an entry. Relative paths in the entry are resolved against that file's folder.
     func origin(of name: String, in list: String) -> String? {
         place(of: name, in: list).map { files[$0].path }
     }

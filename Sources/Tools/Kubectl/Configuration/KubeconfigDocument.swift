@@ -3,8 +3,8 @@ import Encoding
 
 /// The contents of a kubeconfig file, checked as client-go checks them.
 ///
-/// This is the one reader of kubeconfigs: for the simulated kubectl, for the file to which `serve`
-/// adds its cluster, and for the file that `--cluster` names.
+/// This type parses all kubeconfigs: the simulated kubectl's files, the file to which `serve` adds its cluster, and the
+/// file that `--cluster` names.
 package struct KubeconfigDocument {
     /// Why a text is not a kubeconfig.
     package struct Failure: Error {
@@ -14,7 +14,7 @@ package struct KubeconfigDocument {
 
     /// The document as it was written, including unknown fields; `.null` for an empty file.
     package let written: Value
-    /// The document as kubectl writes it: without unknown fields, and with empty required ones.
+    /// The document as kubectl writes it: unknown fields are dropped, and missing required fields are added as empty.
     let normalized: Value
 
     /// Reads the first YAML document of `text`.

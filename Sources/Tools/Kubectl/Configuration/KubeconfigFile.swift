@@ -1,6 +1,6 @@
 import API
 
-/// One kubeconfig file, its members checked and in the form in which kubectl writes them.
+/// One validated kubeconfig file, in the form in which kubectl writes it.
 struct KubeconfigFile {
     let path: String
     private(set) var value: Value

@@ -52,7 +52,7 @@ struct KubeconfigResolution {
             "Error in configuration: context was not found for specified context: \(name)")
     }
 
-    /// The entry that a flag names, which must exist, or else the context's entry.
+    /// The entry selected by a flag, or else by the context. Throws if the flag names an entry that does not exist.
     private func entry(
         _ member: String, _ list: String, _ word: String, _ context: Value?
     ) throws(KubectlError) -> (name: String, entry: Value?) {
@@ -125,7 +125,7 @@ struct KubeconfigResolution {
 
     // MARK: - Files
 
-    /// `path` as an absolute path. A relative path starts at the kubeconfig that has the entry.
+    /// Makes `path` absolute. A relative path is resolved against the folder of the kubeconfig that has the entry.
     private func absolute(_ path: String, of name: String, in list: String) -> String {
         if path.hasPrefix("/") { return path }
         let origin = environment.absolute(kubeconfig.origin(of: name, in: list) ?? "")
@@ -263,7 +263,7 @@ struct KubeconfigResolution {
 }
 
 extension KubectlConfig {
-    /// The current context of the kubeconfig that `environment` names, for other programs than kubectl.
+    /// Loads the current context of the kubeconfig that `environment` names. Programs other than kubectl use this.
     package static func load(in environment: KubectlEnvironment) throws(KubectlError)
         -> KubectlConfig
     {

@@ -5,7 +5,7 @@ package struct Impersonation: Hashable, Sendable {
     package var user: String?
     package var uid: String?
     package var groups: [String] = []
-    /// `key=value` each; a key may come several times.
+    /// The extra fields, each as `key=value`. A key may be repeated.
     package var extra: [String] = []
 }
 
@@ -29,7 +29,7 @@ package struct KubectlConfig: Hashable, Sendable {
     package var impersonation = Impersonation()
     /// How long a request may take; nil for no limit.
     package var requestTimeout: Duration?
-    /// Never empty.
+    /// The namespace, which is never empty.
     package var namespace: String
 
     package init(

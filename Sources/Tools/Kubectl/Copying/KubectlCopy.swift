@@ -10,8 +10,8 @@ import Simulation
 /// ```
 /// Upstream: kubectl pkg/cmd/cp/cp.go.
 ///
-/// `kubectl cp` always reports tar's read errors, and they decide the exit code; upstream
-/// may finish before it receives them.
+/// `kubectl cp` always reports tar's read errors, which determine the exit code. Upstream may finish before it receives
+/// those errors.
 enum KubectlCopy {
     static let spec = CommandSpec(
         "cp", summary: "Copy files and directories to and from containers",
@@ -134,7 +134,7 @@ struct FileSpec {
     }
 }
 
-/// A container whose own programs take part in a copy.
+/// A container that runs its own programs, such as `tar`, to carry out a copy.
 struct CopyContainer {
     private let invocation: Invocation
     private let pod: ResourceInfo
@@ -149,7 +149,7 @@ struct CopyContainer {
         name = try await KubectlExec.container(of: self.pod, invocation)
     }
 
-    /// Runs a command; **throws** as `exec` does.
+    /// Runs a command in the container. Throws the same errors as `exec`.
     func run(
         _ command: [String], input: [UInt8]?, output: any ByteSink
     ) async throws(KubectlError) {

@@ -4,7 +4,7 @@ import Encoding
 /// The local side of `kubectl cp`: packs files into an archive, and unpacks archives.
 struct LocalArchive {
     private let environment: KubectlEnvironment
-    /// Source: what Go gives to new files and directories under a umask of 022.
+    /// The default mode of a file. Source: Go's mode for new files under a umask of 022.
     private static let fileMode: UInt16 = 0o644
 
     init(_ environment: KubectlEnvironment) { self.environment = environment }
@@ -89,7 +89,7 @@ struct LocalArchive {
 
 /// Paths as Go's package `path` treats them.
 enum FilePath {
-    /// The shortest path that means the same: `a/./b/../c/` as `a/c`.
+    /// The shortest equivalent path: `a/./b/../c/` becomes `a/c`.
     static func clean(_ path: String) -> String {
         let isAbsolute = path.hasPrefix("/")
         var parts: [Substring] = []

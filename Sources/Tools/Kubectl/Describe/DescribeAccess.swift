@@ -46,7 +46,7 @@ enum DescribeAccess {
     }
 }
 
-/// Rules as rows: one for each resource or URL, those with the same verbs side by side.
+/// Formats rules as rows, one for each resource or URL. Rows with the same verbs are adjacent.
 ///
 /// Upstream: kubectl pkg/util/rbac CompactRules and the sortable rules of describe.
 enum PolicyRules {
@@ -69,7 +69,7 @@ enum PolicyRules {
         }
     }
 
-    /// Cells: resource, `[URL]`, `[name]`, `[verbs]`; sorted as upstream does.
+    /// Returns the rows in upstream's order. Each has the cells resource, `[URL]`, `[name]` and `[verbs]`.
     ///
     /// If `merged`, rules for the same resource become one row.
     static func rows(_ rules: [Value], merged: Bool = true) -> [[String]] {
@@ -94,7 +94,7 @@ enum PolicyRules {
         }
     }
 
-    /// `deployments.apps`, `deployments.apps/scale`.
+    /// Adds the group to a resource, as in `deployments.apps` or `deployments.apps/scale`.
     private static func withGroup(_ resource: String, _ group: String) -> String {
         guard let slash = resource.firstIndex(of: "/") else { return "\(resource).\(group)" }
         return "\(resource[..<slash]).\(group)\(resource[slash...])"

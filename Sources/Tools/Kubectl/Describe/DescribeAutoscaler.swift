@@ -36,7 +36,7 @@ enum DescribeAutoscaler {
 
     // MARK: - Metrics
 
-    /// `resource cpu on pods  (as a percentage of request):  12% (6m) / 50%`.
+    /// Writes one metric, such as `resource cpu on pods  (as a percentage of request):  12% (6m) / 50%`.
     private static func write(_ metric: Value, _ current: Value?, _ out: inout Description) {
         let type = metric["type"].string ?? ""
         // The field that holds a metric is named after its type: `containerResource`.

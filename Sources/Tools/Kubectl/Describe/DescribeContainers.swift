@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// The containers part of `describe`, of a pod or of a template (then `indent` is one space).
+/// The containers section of `describe`, for a pod or a template. For a template, `indent` is one space.
 struct DescribeContainers {
     let indent: String
     let statuses: Value?

@@ -42,7 +42,7 @@ enum DescribeGeneric {
         }
     }
 
-    /// `creationTimestamp` as `Creation Timestamp`, `uid` as `UID`, `x-y` as `X - Y`.
+    /// Converts a name to words: `creationTimestamp` to `Creation Timestamp`, `uid` to `UID`, `x-y` to `X - Y`.
     static func words(_ name: String) -> String {
         guard name.allSatisfy({ $0.isLetter || $0 == "-" }) else { return name }
         var parts: [String] = []

@@ -43,7 +43,7 @@ struct DescribeIngress {
         }
     }
 
-    /// `web:80 (10.244.1.3:8080)`, or the error from fetching the Service.
+    /// Formats a backend as `web:80 (10.244.1.3:8080)`, or shows the error from fetching the Service.
     private func text(
         of backend: Value, _ info: ResourceInfo
     ) async throws(KubectlError) -> String {

@@ -243,7 +243,7 @@ struct DescribeStorage {
         }
     }
 
-    /// `RWO,ROX`.
+    /// Abbreviates access modes, as in `RWO,ROX`.
     private static func modes(_ list: Value?) -> String {
         let short = [
             "ReadWriteOnce": "RWO", "ReadOnlyMany": "ROX", "ReadWriteMany": "RWX",

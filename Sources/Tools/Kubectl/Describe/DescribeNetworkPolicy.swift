@@ -99,7 +99,7 @@ enum DescribeNetworkPolicy {
 }
 
 extension Formats {
-    /// `app=web,tier in (a,b)`; `<none>` for one that chooses everything.
+    /// Formats a selector as `app=web,tier in (a,b)`, or as `<none>` if it matches everything.
     static func labelSelector(_ selector: Value?) -> String {
         let text = selector.flatMap { try? LabelSelector($0).selector().description } ?? ""
         return text.isEmpty ? "<none>" : text

@@ -148,7 +148,7 @@ struct DescribeNode {
     }
 }
 
-/// An amount and its share of the node's resources: `100m (2%)`.
+/// Formats a resource amount with its percentage of the node's allocatable resources, as in `100m (2%)`.
 private struct NodeUsage {
     let allocatable: Value?
 

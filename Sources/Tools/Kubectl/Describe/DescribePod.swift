@@ -107,7 +107,7 @@ enum DescribePod {
         }
     }
 
-    /// `key=value:effect op=Exists for 300s`, by key.
+    /// Formats each toleration as `key=value:effect op=Exists for 300s`, sorted by key.
     static func tolerations(_ tolerations: [Value]) -> [String] {
         let sorted = tolerations.enumerated().sorted {
             ($0.element["key"].string ?? "", $0.offset) < (
@@ -148,7 +148,7 @@ struct PodFieldResolver {
 
     init(_ pod: Value) { self.pod = pod }
 
-    /// What the downward API gives for a path of the metadata; empty for all else.
+    /// The downward API's value for a metadata path; empty for any other path.
     ///
     /// Upstream: kubernetes pkg/fieldpath ExtractFieldPathAsString.
     func field(_ path: String) -> String {
@@ -169,7 +169,7 @@ struct PodFieldResolver {
         }
     }
 
-    /// A request or limit of `container`, counted in the divisor.
+    /// A request or limit of `container`, divided by the reference's divisor.
     func resource(_ reference: Value, of container: Value) -> String {
         let name = reference["resource"].string ?? ""
         let parts = name.split(separator: ".", maxSplits: 1).map(String.init)

@@ -50,7 +50,7 @@ struct DescribeService {
         return out.aligned
     }
 
-    /// `192.0.2.1 (VIP)`, or a name.
+    /// Formats a load balancer's ingress as an address such as `192.0.2.1 (VIP)`, or as a name.
     private static func address(_ ingress: Value) -> String {
         guard let address = ingress["ip"].string else { return ingress["hostname"].string ?? "" }
         return ingress["ipMode"].string.map { "\(address) (\($0))" } ?? address
@@ -61,7 +61,7 @@ struct DescribeService {
         return texts.isEmpty ? "<none>" : texts.joined(separator: ",")
     }
 
-    /// The endpoints of one port of a Service, by the port's name.
+    /// The endpoints of the Service port named `port`.
     func endpoints(
         of service: String, in namespace: String, port: String
     ) async throws(KubectlError) -> String {
@@ -95,7 +95,7 @@ struct DescribeService {
         }
     }
 
-    /// `10.244.1.33:8080,10.244.0.31:8080` and, past three, `+ 2 more...`.
+    /// Lists up to three endpoints, as in `10.244.1.33:8080,10.244.0.31:8080`, and counts the rest: `+ 2 more...`.
     private func endpoints(_ port: String, _ slices: [Value]) -> String {
         var found: [String] = []
         for slice in slices {

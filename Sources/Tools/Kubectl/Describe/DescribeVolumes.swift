@@ -1,6 +1,6 @@
 import API
 
-/// The volumes part of `describe`, of a pod or of a template.
+/// The volumes section of `describe`, for a pod or a template.
 enum DescribeVolumes {
     static func write(_ volumes: [Value], indent: String, _ out: inout Description) {
         guard !volumes.isEmpty else { return out.field(0, "\(indent)Volumes", "<none>") }
@@ -11,7 +11,7 @@ enum DescribeVolumes {
         }
     }
 
-    /// The fields of a volume's source, two levels deep.
+    /// Writes the fields of a volume's source at indentation level 2.
     static func writeSource(_ volume: Value, _ out: inout Description) {
         func type(_ name: String, _ explanation: String) {
             out.field(2, "Type", "\(name) (\(explanation))")

@@ -202,7 +202,7 @@ struct DescribeDeployment {
     }
 }
 
-/// The replica sets of a deployment by revision, the oldest first.
+/// Lists a deployment's replica sets in order of revision, oldest first.
 enum ReplicaSetHistory {
     static func of(_ info: ResourceInfo, _ invocation: Invocation) async throws(KubectlError)
         -> [Value]

@@ -4,8 +4,8 @@ import Simulation
 
 /// Builds the text of `describe`: lines with tabs, which are aligned at the end.
 ///
-/// A level is an indent of two spaces. Columns are aligned among neighbouring lines, so that a
-/// line without a tab (`Containers:`) begins a new alignment.
+/// Each level indents by two spaces. Columns are aligned across adjacent lines that contain tabs, so a line without a
+/// tab, such as `Containers:`, starts a new alignment.
 struct Description {
     private var text = ""
     let now: SimulatedInstant
@@ -16,7 +16,7 @@ struct Description {
         self.text += String(repeating: "  ", count: level) + text + "\n"
     }
 
-    /// `Name:	value`.
+    /// Writes a line with the name, a colon, a tab and the value.
     mutating func field(_ level: Int = 0, _ name: String, _ value: String) {
         line(level, "\(name):\t\(value)")
     }
@@ -32,13 +32,13 @@ struct Description {
 
     // MARK: - Maps
 
-    /// One `key=value` a line under one title, or `<none>`.
+    /// Writes a title and one `key=value` per line, or `<none>` if there are no labels.
     mutating func labels(_ level: Int = 0, _ title: String, _ map: [String: String]?) {
         let pairs = (map ?? [:]).sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
         list(level, title, pairs)
     }
 
-    /// Values under one title, one a line.
+    /// Writes a title and one value per line.
     mutating func list(_ level: Int = 0, _ title: String, _ values: [String]) {
         guard let first = values.first else { return field(level, title, "<none>") }
         field(level, title, first)
@@ -70,7 +70,7 @@ struct Description {
 
     // MARK: - Events
 
-    /// The events of an object, oldest first; nil prints nothing at all.
+    /// Writes the events of an object, oldest first. If `events` is nil, writes nothing.
     mutating func events(_ events: [Value]?) {
         guard let events else { return }
         guard !events.isEmpty else { return field("Events", "<none>") }
@@ -94,7 +94,7 @@ struct Description {
     private mutating func line(_ text: String) { line(0, text) }
 }
 
-/// How old an event is, and how often it came: `33s (x2 over 49s)`.
+/// Formats an event's age and how often it occurred: `33s (x2 over 49s)`.
 enum EventAge {
     static func text(_ event: Value, now: SimulatedInstant) -> String {
         let first = event["firstTimestamp"].string ?? event["eventTime"].string

@@ -66,7 +66,7 @@ enum KubectlDescribe {
     }
 }
 
-/// Chooses the description of a kind, and fetches what it needs besides the object.
+/// Chooses the description layout for an object's kind, and fetches any related data that the layout needs.
 struct Describer {
     let invocation: Invocation
     let showsEvents: Bool
@@ -150,8 +150,8 @@ struct Describer {
             "involvedObject.name=\(info.name)", "involvedObject.kind=\(info.mapping.kind)",
         ]
         if !info.namespace.isEmpty { selector.append("involvedObject.namespace=\(info.namespace)") }
-        // A node's events carry its name in place of its uid.
-        // Those of a mirror pod carry the uid of the static pod.
+        // A node's events refer to the node by its name instead of its uid. A mirror pod's events carry the uid of the
+        // static pod.
         let metadata = info.object["metadata"]
         let mirrored =
             info.mapping.kind == "Pod"
@@ -167,7 +167,7 @@ struct Describer {
         return EventAge.sorted(found)
     }
 
-    /// How many pods of a workload are in which phase.
+    /// Counts a workload's pods by phase.
     func podCounts(_ info: ResourceInfo) async throws(KubectlError) -> PodCounts {
         guard let selector = Formats.selector(of: info.object) else { return PodCounts() }
         let pods = try await invocation.mapper().resource(named: "pods")

@@ -4,7 +4,7 @@ import Encoding
 /// Why an edited file was rejected; shown as comments at the top when the file is reopened.
 struct EditComplaint {
     var head: String
-    /// The fields that are wrong, a line each.
+    /// The invalid fields, one per line.
     var details: [String] = []
 
     /// The complaint for an object whose fields the server has refused.
@@ -49,7 +49,7 @@ struct EditedText {
 
     var isEmpty: Bool { text.allSatisfy(\.isWhitespace) }
 
-    /// Whether both have the same content. If both parse, order and quoting are ignored.
+    /// Whether both texts have the same content. If both can be parsed, key order and quoting are ignored.
     func says(theSameAs other: EditedText) -> Bool {
         if text == other.text { return true }
         guard let mine = try? Formats.documents(Array(text.utf8)),

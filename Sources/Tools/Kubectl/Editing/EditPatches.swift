@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// What was changed in an editor, sent to the server: a patch for each object.
+/// Sends the changes from an editor to the server, as one patch for each object.
 struct EditPatches {
     private let invocation: Invocation
     private let originals: [ResourceInfo]
@@ -95,7 +95,7 @@ struct EditPatches {
 }
 
 extension GoText {
-    /// `%#v` of a decoded JSON value: `map[string]interface {}{"a":1}`.
+    /// Formats a decoded JSON value as Go's `%#v` does: `map[string]interface {}{"a":1}`.
     static func syntax(_ value: Value) -> String {
         switch value {
         case .null: "interface {}(nil)"

@@ -5,7 +5,7 @@ import Simulation
 struct EditOutcome {
     /// The server's validation errors. The file is reopened with them.
     var complaints: [EditComplaint] = []
-    /// How many objects somebody else had changed, or the server refused for another reason.
+    /// The number of objects that the server refused because of a conflicting change or for another reason.
     var refused = 0
     /// How many objects are no longer there.
     var missing = 0
@@ -131,7 +131,7 @@ struct EditSession {
         }
     }
 
-    /// The edited object with its hidden `managedFields` and the requested annotations.
+    /// The edited object, with its hidden `managedFields` restored and the requested annotations added.
     private func annotated(_ info: ResourceInfo) -> ResourceInfo {
         var info = info
         let uid = info.object["metadata"]["uid"]

@@ -68,7 +68,7 @@ struct EditForm {
         hasWindowsLines = invocation.flags.bool("windows-line-endings")
     }
 
-    /// One object as it is, several as a `List`.
+    /// Formats a single object by itself, and several objects as a `List`.
     func text(of infos: [ResourceInfo]) -> String {
         let objects = infos.map { info in
             var object = info.object

@@ -10,9 +10,9 @@ struct CommandSpec: Sendable {
     /// The required flags, in the order in which they are checked.
     var required: [String]
     var subcommands: [CommandSpec]
-    /// Nil for a group that does nothing of its own.
+    /// The implementation; nil for a group that only has subcommands.
     var body: Body?
-    /// Why the command is refused, whatever follows its name.
+    /// If set, the command is refused for this reason, whatever its arguments are.
     var refusal: String?
 
     init(
@@ -40,7 +40,7 @@ struct CommandSpec: Sendable {
     }
 }
 
-/// Which command a command line means, and the words left for it.
+/// The command that a command line names, and the remaining words.
 struct CommandResolution {
     var command: CommandSpec
     /// `kubectl create configmap`.

@@ -9,9 +9,9 @@ struct Flag: FlagDefinition {
         case int
         /// Go's durations: `30s`, `1m30s`.
         case duration
-        /// Values separated by commas; the flag may come several times.
+        /// Comma-separated values. The flag may be repeated.
         case list
-        /// One value each time the flag comes.
+        /// One value for each occurrence of the flag.
         case array
         /// A flag whose value is optional and defaults to this text: `--dry-run`, `--cascade`.
         case optional(String)
@@ -68,7 +68,7 @@ struct Flag: FlagDefinition {
         return flag
     }
 
-    /// This flag, refused for any value except `standard`. For a switch, `standard` is false.
+    /// Returns a copy that refuses every value except `standard`. For a boolean flag, `standard` defaults to false.
     func refused(_ reason: String, unless standard: String? = nil) -> Flag {
         var flag = self
         var standard = standard

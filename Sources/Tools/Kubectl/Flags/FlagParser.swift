@@ -13,7 +13,7 @@ struct FlagParser {
     struct Result {
         var values: FlagValues
         var arguments: [String] = []
-        /// How many arguments came before `--`; nil without one.
+        /// The number of arguments before `--`; nil if there is no `--`.
         var argumentsBeforeDash: Int?
         /// Lines about flags that should no longer be used.
         var warnings: [String] = []

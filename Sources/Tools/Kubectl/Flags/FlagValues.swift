@@ -16,7 +16,7 @@ struct FlagValues: Sendable {
         return rest
     }
 
-    /// `--filename=a.yaml --record=true`: what was set, by name.
+    /// The flags that were set, sorted by name, such as `--filename=a.yaml --record=true`.
     ///
     /// Upstream: cli-runtime pkg/genericclioptions/record_flags.go.
     var spelledOut: String {
@@ -49,7 +49,7 @@ struct FlagValues: Sendable {
 
     func bool(_ name: String) -> Bool { string(name).flatMap(GoText.bool) ?? false }
 
-    /// A switch that is on unless it was turned off.
+    /// The value of a boolean flag, or `fallback` if the flag was not given.
     func bool(_ name: String, default fallback: Bool) -> Bool {
         string(name).flatMap(GoText.bool) ?? fallback
     }

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// `kubectl port-forward`: ports of this machine that lead into a pod.
+/// `kubectl port-forward`: forwards local ports to a pod.
 ///
 /// ```
 ///   curl ──▶ 127.0.0.1:8080 of this machine ──▶ API server ──▶ kubelet ──▶ the pod's port 80
@@ -53,13 +53,13 @@ enum KubectlPortForward {
     }
 }
 
-/// The ports that a pod's containers and its Service have names for.
+/// Resolves the named ports of a pod's containers and of its Service.
 struct PortNames {
     let pod: ResourceInfo
-    /// Set if the command line names a Service: then the ports are the Service's.
+    /// The Service, if the command line names one. The given ports are then ports of that Service.
     let service: ResourceInfo?
 
-    /// `8080:http` as `8080:80`.
+    /// Replaces port names with numbers: `8080:http` becomes `8080:80`.
     func inNumbers(_ word: String) throws(KubectlError) -> String {
         let parts = word.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
         let (local, remote) = parts.count == 2 ? (parts[0], parts[1]) : (parts[0], parts[0])
@@ -109,7 +109,7 @@ struct PortNames {
     }
 }
 
-/// A port of this machine and the pod's port behind it.
+/// A local port, and the pod port to which it is forwarded.
 struct ForwardedPort: Sendable {
     /// The local port; 0 for any free port.
     var local: Int

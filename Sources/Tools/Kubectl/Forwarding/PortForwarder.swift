@@ -37,7 +37,7 @@ struct PortForwarder {
         throw .message("lost connection to pod")
     }
 
-    /// Listens on one port at each address and prints where, or prints why all addresses failed.
+    /// Listens on one port at each address, and prints the addresses. If all of them fail, prints the reasons.
     private func open(
         _ port: ForwardedPort, at addresses: [ListenAddress]
     ) async throws(KubectlError) -> [OpenPort] {

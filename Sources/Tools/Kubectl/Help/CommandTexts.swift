@@ -6,7 +6,7 @@ enum CommandTexts {
     struct Entry {
         /// `create quota NAME --hard=...`.
         var usage: String
-        /// Two lines each: `# What it does`, and the command line.
+        /// The examples. Each has two lines: `# What it does`, and the command line.
         var examples: [String]
     }
 

@@ -1,9 +1,8 @@
 /// The description and default value of each flag, as `--help` shows them.
 ///
-/// The texts are in `Embedded/flag-help.txt`. A flag has one text for all commands. Where it means
-/// something else in one command, a line of its own begins with that command: `patch/type`. A
-/// default follows `=`; otherwise it is the zero value of the flag's type (`false`, `''`, `[]`,
-/// `0`, `0s`).
+/// The texts are in `Embedded/flag-help.txt`. A flag has one text for all commands. If a flag means something else in
+/// one command, it has a separate line that starts with that command, such as `patch/type`. A default follows `=`;
+/// otherwise it is the zero value of the flag's type (`false`, `''`, `[]`, `0`, `0s`).
 enum FlagTexts {
     struct Entry {
         var standard: String?

@@ -50,7 +50,7 @@ enum HelpText {
 
     // MARK: - Commands
 
-    /// The commands of kubectl itself in the groups in which upstream lists them.
+    /// kubectl's top-level commands, grouped as in upstream's help.
     private static let groupNames: [(title: String, commands: [String])] = [
         ("Basic Commands (Beginner)", ["create", "expose", "run", "set"]),
         ("Basic Commands (Intermediate)", ["explain", "get", "edit", "delete"]),
@@ -126,7 +126,7 @@ enum HelpText {
 }
 
 extension Flag.Kind {
-    /// The flag's default value, unless its help text gives another.
+    /// The zero value of this type. The help shows it as the default if the flag's help entry has no default.
     fileprivate var zero: String {
         switch self {
         case .bool: "false"

@@ -3,8 +3,8 @@ import Encoding
 
 /// The type of a kustomization file, or of one of its fields.
 ///
-/// Upstream: kubernetes-sigs/kustomize api/types. Its errors name Go's types, so each record has the name of its
-/// struct, and a field begins with the embedded structs that hold it.
+/// Upstream: kubernetes-sigs/kustomize api/types. Kustomize's error messages mention Go types, so each record is named
+/// after its Go struct. A field's name is prefixed with the embedded structs that contain the field.
 indirect enum KustomizationType: Sendable {
     case text, flag, integer, textMap
     case list(KustomizationType)
@@ -69,10 +69,9 @@ indirect enum KustomizationType: Sendable {
         "Image",
         ["name": text, "newName": text, "newTag": text, "digest": text, "tagSuffix": unsupported])
 
-    /// `value` as Go reads it: a field's name may be written in either case, and a field without a value is absent.
+    /// Decodes `value` as Go does: field names are case-insensitive, and a field without a value is treated as absent.
     ///
-    /// - Throws: For an unknown field or a value of another type. `owner` and `path` say where
-    ///   `value` stands.
+    /// - Throws: If a field is unknown or a value has the wrong type. `owner` and `path` give the location of `value`.
     func decode(_ value: Value, owner: String = "", path: [String] = []) throws(KubectlError)
         -> Value
     {

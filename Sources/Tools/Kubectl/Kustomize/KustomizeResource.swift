@@ -1,12 +1,12 @@
 import API
 
-/// One object of a kustomization, with the names that it has had.
+/// One object of a kustomization, together with its earlier names.
 struct KustomizeResource {
     var value: Value
     /// The object's earlier names, by which patches may still refer to it.
     private(set) var formerNames: [String] = []
     private var formerNamespaces: [String] = []
-    /// Whether a hash of its data is appended to its name at the end.
+    /// Whether the last build step appends a hash of the object's data to its name.
     var needsHash = false
 
     init(_ value: Value) { self.value = value }
@@ -115,7 +115,7 @@ struct KustomizeResource {
 }
 
 extension Value {
-    /// Calls `body` for each object in the tree, with the name of the member that holds it or its list.
+    /// Calls `body` for each object in the tree. `key` names the field that holds the object or the list it is in.
     mutating func editObjects(under key: String = "", _ body: (_ key: String, inout Value) -> Void)
     {
         if var items = array {

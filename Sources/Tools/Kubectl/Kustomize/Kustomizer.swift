@@ -54,7 +54,7 @@ struct Kustomizer {
     let invocation: Invocation
     /// Whether a kustomization may name files outside its own directory.
     private let readsAnywhere: Bool
-    /// A limit that stops cycles and an exponential number of bases.
+    /// How many more directories may be built. The limit stops cycles and exponential growth in the number of bases.
     private var directoriesLeft = 200
 
     private init(_ invocation: Invocation, readsAnywhere: Bool) {
@@ -71,7 +71,7 @@ struct Kustomizer {
             .joined(separator: "---\n")
     }
 
-    /// Builds `folder` on top of `set`: the objects so far for a component, or none for a base.
+    /// Builds `folder` on top of `set`. For a component, `set` has the objects so far; for a base, it is empty.
     private mutating func build(_ folder: String, onto set: ResourceSet) async throws(KubectlError)
         -> ResourceSet
     {

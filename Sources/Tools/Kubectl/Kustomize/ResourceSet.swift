@@ -4,7 +4,7 @@ import API
 struct ResourceSet {
     private(set) var resources: [KustomizeResource] = []
 
-    /// By the member that holds a reference: the field with the name, and the referenced kind.
+    /// The references by parent field name. Each gives a field that names an object, and that object's kind.
     private static let references: [String: [(field: String, kind: String)]] = {
         var table = [
             "secret": [("secretName", "Secret"), ("name", "Secret")],
@@ -49,7 +49,7 @@ struct ResourceSet {
         resources += more
     }
 
-    /// Merges generated data into the base's object of the same name, or replaces its data.
+    /// Merges generated data into the existing object of the same name. If `keepsData` is false, replaces the data.
     mutating func absorb(_ generated: KustomizeResource, keepsData: Bool) throws(KubectlError) {
         guard let index = resources.firstIndex(where: { $0.isNamed(by: generated) }) else {
             throw .message("id \(generated.id) does not exist; cannot merge or replace")
@@ -103,8 +103,7 @@ struct ResourceSet {
         }
     }
 
-    /// - Throws: If `patch` has an object where `value` has a list, as when the dash of an item is
-    ///   forgotten.
+    /// - Throws: If `patch` has an object where `value` has a list. This happens if a list item's dash is missing.
     private static func checkLists(of value: Value, in patch: Value) throws(KubectlError) {
         for (name, part) in patch.object ?? Object() where part.object != nil {
             guard value[name].array == nil else {
@@ -197,7 +196,7 @@ struct ResourceSet {
         }
     }
 
-    /// Renames objects, and the references to any of their names.
+    /// Renames objects, and updates the references to their current or former names.
     private mutating func rename(_ newName: (KustomizeResource) -> String) {
         var renamed: [[String]: String] = [:]
         for (index, old) in resources.enumerated() {

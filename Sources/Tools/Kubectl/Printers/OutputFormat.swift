@@ -2,7 +2,7 @@ import API
 
 /// What `-o` asks for.
 enum OutputFormat: Sendable {
-    /// The server's columns; `wide` shows those of low priority too.
+    /// The columns that the server provides. `wide` also shows the low-priority columns.
     case table(wide: Bool)
     case json
     case yaml
@@ -18,7 +18,7 @@ enum OutputFormat: Sendable {
 
     /// Reads `-o` and `--template`; nil if neither was given.
     ///
-    /// `forTables` adds the forms that only `get` has.
+    /// If `forTables` is true, also accepts the formats that only `get` supports.
     static func parse(
         _ invocation: Invocation, forTables: Bool = false
     ) throws(KubectlError) -> OutputFormat? {
@@ -52,7 +52,7 @@ enum OutputFormat: Sendable {
                 + " allowed formats are: \(allowed.joined(separator: ","))")
     }
 
-    /// The forms with a template of their own.
+    /// Parses the output formats that take a template.
     private static func template(
         _ form: String, _ argument: String?, _ invocation: Invocation
     ) throws(KubectlError) -> OutputFormat? {
@@ -90,7 +90,7 @@ enum OutputFormat: Sendable {
     }
 }
 
-/// Prints whole objects in one form, one after another.
+/// Prints whole objects one after another, all in the same output format.
 struct ObjectPrinter {
     let format: OutputFormat
     let showsManagedFields: Bool
@@ -101,7 +101,7 @@ struct ObjectPrinter {
         self.showsManagedFields = showsManagedFields
     }
 
-    /// The text of one more object. `displayName` is what `-o name` prints.
+    /// Returns the text for the next object. `displayName` is what `-o name` prints.
     mutating func text(_ object: Value, displayName: String) throws(KubectlError) -> String {
         let object = showsManagedFields ? object : Self.withoutManagedFields(object)
         count += 1

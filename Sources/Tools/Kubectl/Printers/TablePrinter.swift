@@ -3,7 +3,7 @@ import API
 
 /// Prints the tables that the server made, with the columns that were asked for.
 ///
-/// The same printer prints every event of a watch, so that a column once wide stays wide.
+/// The same printer prints every event of a watch, so that columns never get narrower.
 struct TablePrinter {
     struct Options {
         var isWide = false
@@ -17,7 +17,7 @@ struct TablePrinter {
 
     private let options: Options
     private let mapping: ResourceMapping
-    /// Names and priorities; a watch sends them only with its first event.
+    /// The columns' names and priorities. A watch sends them only with its first event.
     private var columns: [(name: String, isWideOnly: Bool)] = []
     private var hasPrintedHeader = false
     private var writer = TabWriter.table
@@ -27,7 +27,7 @@ struct TablePrinter {
         self.options = options
     }
 
-    /// The lines of a table's rows, with the header the first time. `event` is that of a watch.
+    /// Formats a table's rows, with the header the first time. `event` is the type of a watch event.
     mutating func text(_ table: Value, event: String? = nil) -> String {
         add(table, event: event)
         return writer.flush()

@@ -10,7 +10,7 @@ struct Deadline: Sendable {
 
     /// Sends a request and waits for the head of its answer.
     ///
-    /// - Throws: `.unreachable` with the words of Go's client when the time is over.
+    /// - Throws: `.unreachable` with the Go client's error message if the timeout expires.
     func send(
         _ request: APIRequest, _ client: RESTClient
     ) async throws(TransportError) -> APIResponse {

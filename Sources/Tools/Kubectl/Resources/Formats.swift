@@ -23,14 +23,14 @@ enum Formats {
         return (documents.map(\.value), failure?.description)
     }
 
-    /// As `-o json` prints: four spaces, sorted, a newline at the end.
+    /// Formats a value as `-o json` does: indented by four spaces, with sorted keys and a final newline.
     static func json(_ value: Value, indent: Int = 4, isSorted: Bool = true) -> String {
         String(
             decoding: JSONWriter.pretty(value, indent: indent, sortedKeys: isSorted), as: UTF8.self)
             + "\n"
     }
 
-    /// As `-o yaml` prints: sorted, a newline at the end.
+    /// Formats a value as `-o yaml` does: with sorted keys and a final newline.
     static func yaml(_ value: Value) -> String { YAMLWriter.write(value) }
 }
 
@@ -47,7 +47,7 @@ extension Formats {
         return String(line).replacing("\t", with: " ")
     }
 
-    /// Text as it is, numbers in decimal, all else as JSON.
+    /// Returns a string unchanged, a number in decimal, and any other value as JSON.
     static func plain(_ value: Value) -> String {
         switch value {
         case .string(let text): text
@@ -106,7 +106,7 @@ extension Formats {
         }
     }
 
-    /// What `template` makes of `object`; with `asJSON`, the values as an indented list.
+    /// Renders `template` for `object`. With `asJSON`, returns the matched values as an indented list.
     static func jsonPath(
         _ template: String, _ object: Value, asJSON: Bool
     ) throws(KubectlError) -> String {

@@ -107,7 +107,7 @@ struct ManifestReader {
         return try manifests(in: path, depth: 0)
     }
 
-    /// The existing paths that a pattern such as `*.json` names. Order: sorted.
+    /// The sorted, existing paths that match a pattern such as `*.json`.
     private func paths(matching pattern: String) -> [String] {
         let environment = invocation.environment
         var found = [pattern.hasPrefix("/") ? "/" : ""]
@@ -134,7 +134,7 @@ struct ManifestReader {
         }
     }
 
-    /// The manifests in a directory, by name; those below it only with `-R`.
+    /// The manifests in a directory, sorted by name. Subdirectories are included only with `-R`.
     private func manifests(in folder: String, depth: Int) throws(KubectlError) -> [File] {
         let environment = invocation.environment
         let names: [String]
@@ -221,7 +221,7 @@ struct ManifestReader {
         )
     }
 
-    /// What is wrong with `value` whatever its kind; nil if nothing is.
+    /// Checks `value` for errors that do not depend on its kind. Returns the error, or nil if there is none.
     ///
     /// Upstream: kubectl pkg/validation schema.go; the server checks the fields themselves.
     static func complaint(about value: Value) -> String? {

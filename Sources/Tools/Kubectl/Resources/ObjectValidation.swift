@@ -21,7 +21,7 @@ struct ObjectValidation {
         check(object, .object(type.name), at: kind.kind, within: "")
     }
 
-    /// `path` is the value's location, and `place` names its field by the enclosing type.
+    /// `path` is the value's location. `place` identifies the field by its enclosing type and its name.
     private mutating func check(
         _ value: Value, _ type: FieldType, at path: String, within place: String
     ) {

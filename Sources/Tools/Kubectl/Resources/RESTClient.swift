@@ -15,7 +15,7 @@ struct RESTClient: Sendable {
         case table
         /// Aggregated discovery.
         case discovery
-        /// Bytes as any HTTP client gets them.
+        /// The raw bytes, as a plain HTTP client would receive them.
         case raw
 
         /// The `Accept` header: value trees for an in-process server, JSON for a real server.
@@ -33,7 +33,7 @@ struct RESTClient: Sendable {
         }
     }
 
-    /// Sends a request; an answer of 400 and above is thrown.
+    /// Sends a request. Throws if the response status is 400 or higher.
     func send(
         _ method: String, _ path: String, query: [(String, String)] = [],
         body: APIRequest.Body? = nil,
@@ -81,7 +81,7 @@ struct RESTClient: Sendable {
         return response
     }
 
-    /// Sends a request and gives the object that answers it.
+    /// Sends a request and returns the object in the response.
     func value(
         _ method: String, _ path: String, query: [(String, String)] = [], body: Value? = nil,
         contentType: String = MediaType.json, form: Form = .object
@@ -167,7 +167,7 @@ struct RESTClient: Sendable {
         }
     }
 
-    /// The `Status` that `value` is.
+    /// Decodes `value` as a `Status`.
     static func status(of value: Value) -> Status {
         Status(value) ?? plainStatus(500, GoText.json(value))
     }

@@ -3,8 +3,8 @@ import API
 import Client
 import Simulation
 
-/// What `-v` shows on standard error: from 6 each answer, from 7 the request's headers, from 8 the answer's headers
-/// and both bodies, from 9 the request as a curl command.
+/// The log that `-v` writes to standard error. Level 6 shows each response, 7 adds the request's headers, 8 adds the
+/// response's headers and both bodies, and 9 shows the request as a curl command.
 ///
 /// Upstream: client-go transport/round_trippers.go, rest/request.go.
 ///
@@ -98,7 +98,7 @@ struct RequestLog {
         }.sorted()
     }
 
-    /// How klog writes a value of several lines.
+    /// Formats a multi-line value as klog does.
     private static func block(_ lines: [String]) -> String {
         "<\n" + lines.map { "\t\($0)\n" }.joined() + " >"
     }

@@ -2,7 +2,7 @@ import API
 
 /// What the arguments of a command name: `pods`, `pod x y`, `pod/x svc/y`, `deploy,rs`, `all`.
 struct ResourceArguments {
-    /// One thing to get: a whole resource, or an object of it by name.
+    /// One target: either all objects of a resource, or one named object.
     struct Target {
         var mapping: ResourceMapping
         /// The object's name; nil for all objects that the selectors choose.
@@ -13,7 +13,7 @@ struct ResourceArguments {
     /// Whether several types were requested, so that each result must show its type.
     var namesSeveralTypes = false
 
-    /// For `delete` alone, `--all` is a selector, too. Source: kubectl 1.32.
+    /// Parses the arguments. `--all` is treated as a selector only in `delete`. Source: kubectl 1.32.
     static func parse(
         _ words: [String], _ mapper: ResourceMapper, hasSelector: Bool = false
     ) throws(KubectlError) -> ResourceArguments {

@@ -41,10 +41,9 @@ extension Invocation {
         .string("kustomize", "k"),
     ]
 
-    /// The objects that `-f`, or else the arguments, name; fetched from the server.
+    /// Fetches from the server the objects that `-f` names, or else those that the arguments name.
     ///
-    /// A resource without a name means all of its objects only with a selector, `--all`, or
-    /// `orAll`.
+    /// A resource type without a name selects all its objects, but only if a selector, `--all` or `orAll` is given.
     func select(
         arguments words: [String]? = nil, latest: Bool = true, orAll: Bool = false
     ) async throws(KubectlError) -> ResourceSelection {
@@ -103,7 +102,7 @@ extension Invocation {
         return selection
     }
 
-    /// Fetches one object by name, from the namespace that commands work in or another one.
+    /// Fetches one object by name. The namespace defaults to the command's namespace.
     func get(
         _ mapping: ResourceMapping, _ name: String, in other: String? = nil
     ) async throws(KubectlError) -> ResourceInfo {
@@ -133,7 +132,7 @@ extension Invocation {
         }
     }
 
-    /// Replaces what was read from files by what the server has.
+    /// Replaces the objects that were read from files with their live versions from the server.
     private func fetch(_ selection: inout ResourceSelection) async throws(KubectlError) {
         var found: [ResourceInfo] = []
         for var info in selection.infos {
@@ -168,8 +167,8 @@ extension RESTClient {
 
     /// Replaces the object at `path` with `object`.
     ///
-    /// With a `resourceVersion` it replaces only that version. Without one it uses the current
-    /// version, because some kinds refuse an update without a version.
+    /// If `object` has a `resourceVersion`, only that version is replaced. Otherwise the current version is used,
+    /// because some kinds refuse an update without a version.
     ///
     /// Upstream: cli-runtime pkg/resource/helper.go Replace.
     func replace(

@@ -2,7 +2,7 @@ import API
 
 /// Resolves a resource name or kind to a resource that the server serves.
 ///
-/// The order is discovery's: of two groups with a resource of one name (`events`), the first wins.
+/// Resources are in discovery order. If two groups have a resource with the same name (`events`), the first wins.
 struct ResourceMapper: Equatable, Sendable {
     private(set) var mappings: [ResourceMapping] = []
     /// Every served group version, in discovery's order.
@@ -28,7 +28,7 @@ struct ResourceMapper: Equatable, Sendable {
 
     private init() {}
 
-    /// The resources of `base`, then those that an `APIGroupDiscoveryList` names.
+    /// Creates a mapper with the resources of `base`, followed by the resources in an `APIGroupDiscoveryList`.
     init(_ base: ResourceMapper, adding list: Value) {
         self = base
         for group in list["items"].array ?? [] {
@@ -61,7 +61,7 @@ struct ResourceMapper: Equatable, Sendable {
                 ?? [])
     }
 
-    /// A server that does not know aggregated discovery: one request for each group version.
+    /// Makes one request for each group version, for a server that does not support aggregated discovery.
     private mutating func read(
         plain answer: Value, _ client: RESTClient
     ) async throws(KubectlError) {
@@ -145,7 +145,7 @@ struct ResourceMapper: Equatable, Sendable {
         mappings.first { $0.groupVersionKind == kind }
     }
 
-    /// One mapping for each resource: that of its group's preferred (first) version.
+    /// One mapping for each resource, in the preferred (first) version of its group.
     var preferred: [ResourceMapping] {
         var versions: [String: String] = [:]
         for one in groupVersions where versions[one.group] == nil {

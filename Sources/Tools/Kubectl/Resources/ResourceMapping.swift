@@ -38,7 +38,7 @@ struct ResourceMapping: Hashable, Sendable {
 }
 
 extension ResourceMapping {
-    /// Enough to print an object of `kind`, but not to send it.
+    /// Guesses a mapping without discovery. It is enough to print an object of `kind`, but not to send one.
     init(withoutServer kind: GroupVersionKind, isNamespaced: Bool) {
         let singular = kind.kind.lowercased()
         self.init(

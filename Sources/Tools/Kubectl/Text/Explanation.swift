@@ -12,7 +12,7 @@ struct Explanation {
 
     init(_ schemas: Object) { self.schemas = schemas }
 
-    /// The type of objects of a kind; nil if the document has none.
+    /// The schema for objects of `kind`; nil if the document has none.
     func type(of kind: GroupVersionKind) -> Value? {
         schemas.first { member in
             (member.value["x-kubernetes-group-version-kind"].array ?? []).contains {
@@ -34,12 +34,12 @@ struct Explanation {
         return (own ?? only).map { String($0.dropFirst(Self.root.count)) }
     }
 
-    /// What a schema refers to, or itself.
+    /// The schema that `schema` refers to, or `schema` itself if it has no reference.
     private func resolved(_ schema: Value) -> Value {
         reference(schema).flatMap { schemas[$0] } ?? schema
     }
 
-    /// The type that has the fields: the item type of a list, or the value type of a map.
+    /// The schema whose fields are shown. For a list, this is the item type; for a map, the value type.
     private func content(of schema: Value) -> Value {
         var schema = resolved(schema)
         // Limit the depth, because a server may send a cyclic schema.
@@ -56,7 +56,7 @@ struct Explanation {
         return nil
     }
 
-    /// The names of the types on the way to `content(of:)`.
+    /// The names of the types that `content(of:)` passes through.
     private func references(_ schema: Value) -> [String] {
         var schema: Value? = schema
         var names: [String] = []

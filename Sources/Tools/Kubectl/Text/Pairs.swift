@@ -2,7 +2,7 @@ import API
 
 /// `key=value` words, as labels, annotations and literals are given.
 enum Pairs {
-    /// `a=b,c=d` as labels.
+    /// Parses labels such as `a=b,c=d`.
     static func labels(_ text: String) throws(KubectlError) -> [String: String] {
         var labels: [String: String] = [:]
         for part in text.split(separator: ",") {

@@ -65,7 +65,7 @@ enum ConnectFailure: Error, Sendable {
         }
     }
 
-    /// As Go's gRPC describes it.
+    /// Describes the failure in the wording of Go's gRPC.
     func goText(_ address: EtcdAddress) -> String {
         let dialing = "transport: Error while dialing: dial tcp \(address.hostAndPort): "
         return switch self {

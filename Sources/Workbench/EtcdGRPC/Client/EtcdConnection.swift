@@ -30,7 +30,7 @@ final class EtcdConnection: Sendable {
 
     var isOpen: Bool { channel.isActive }
 
-    /// Why the member ended a connection that was open, if it said so.
+    /// The member's reason for closing an established connection, if the member gave a reason.
     var farewell: ConnectFailure? { handshake.failure }
 
     /// Closes the connection, which ends its calls.
@@ -41,7 +41,7 @@ final class EtcdConnection: Sendable {
 
     // MARK: - Opening
 
-    /// Connects, with TLS unless `tls` is nil. Unless `isOnlyOne`, a shorter connect timeout applies.
+    /// Connects to a member, with TLS unless `tls` is nil. The timeout is shorter if other members can be tried.
     static func open(
         _ address: EtcdAddress, tls: NIOSSLContext?, _ timeouts: EtcdTimeouts, isOnlyOne: Bool,
         on executor: EventLoopExecutor
@@ -153,8 +153,7 @@ final class EtcdConnection: Sendable {
     }
 }
 
-/// Records whether a request was handed to the connection. If not, it is safe to retry, even if it
-/// is a write.
+/// Records whether a request was handed to the connection. An unsent request is safe to retry, even if it is a write.
 final class SendingNote: Sendable {
     private let state = Atomic(false)
 
@@ -220,7 +219,7 @@ extension Handshake.State {
 private final class HandshakeNoter: ChannelInboundHandler {
     typealias InboundIn = Any
     private let handshake: Handshake
-    /// The client has finished its handshake, and the server has sent nothing since.
+    /// Whether the client has finished its handshake and is still waiting for the server's first bytes.
     private var awaitsFirstWord = false
 
     init(_ handshake: Handshake) { self.handshake = handshake }

@@ -36,7 +36,7 @@ package struct EtcdCredentials: Sendable {
     private static func read(_ path: String) throws(EtcdGRPCError) -> [UInt8]? {
         if path.isEmpty { return nil }
         do { return try RealFile(path).read() } catch {
-            // As Go prints it.
+            // Use the wording of Go's error message.
             throw EtcdGRPCError("open \(path): \(error)")
         }
     }

@@ -12,7 +12,7 @@ import NIOSSL
 /// While no member can be reached, a request waits for one, as long as `timeouts` allows. Only reads
 /// are retried after they were sent, because a write without a response may have been applied.
 ///
-/// It runs outside the simulation. Call it on `executor`, since Swift's own threads may all be busy.
+/// This actor runs outside the simulation. Call it on `executor`, because Swift's own threads may all be busy.
 ///
 /// Upstream: etcd client/v3/retry_interceptor.go, with gRPC's `WaitForReady`.
 actor EtcdEndpoints {
@@ -21,7 +21,7 @@ actor EtcdEndpoints {
     nonisolated var count: Int { addresses.count }
     private let tls: NIOSSLContext?
     nonisolated let timeouts: EtcdTimeouts
-    /// The thread of the connections.
+    /// The executor on whose thread the connections run.
     nonisolated let executor: EventLoopExecutor
     private var current: EtcdConnection?
     private var opening: Task<Result<EtcdConnection, EtcdGRPCError>, Never>?
@@ -31,7 +31,7 @@ actor EtcdEndpoints {
     /// address or the credentials may be wrong.
     private var wasReached = false
 
-    /// `tls` is used for the addresses that use TLS.
+    /// `tls` applies only to the addresses that require TLS.
     init(
         _ addresses: [EtcdAddress], tls: NIOSSLContext?, _ timeouts: EtcdTimeouts,
         on loop: any EventLoop
@@ -42,7 +42,7 @@ actor EtcdEndpoints {
         executor = EventLoopExecutor(loop)
     }
 
-    /// An open connection; tries each member once.
+    /// Returns an open connection. Tries each member once.
     ///
     /// - Throws: The error of the member that was tried last.
     func connection() async throws(EtcdGRPCError) -> EtcdConnection {
@@ -72,7 +72,7 @@ actor EtcdEndpoints {
         return .failure(failure)
     }
 
-    /// Switches to another member after `failure`, unless there is only one.
+    /// Switches to another member after `failure`, unless the client knows only one member.
     ///
     /// If the member returned an error, the other calls on its connection may still finish.
     func abandon(_ connection: EtcdConnection, after failure: EtcdError) {
@@ -123,7 +123,7 @@ actor EtcdEndpoints {
         }
     }
 
-    /// The timeout of one attempt. With several members it is shorter for a read, which can be retried.
+    /// The timeout of one attempt. With several members, a read gets a shorter timeout, because it can be retried.
     private func limit<Request, Response>(
         for method: EtcdMethod<Request, Response>, until end: ContinuousClock.Instant
     ) -> Duration {
@@ -137,7 +137,7 @@ actor EtcdEndpoints {
         return (try? await Task.sleep(for: Defaults.retryPause)) != nil
     }
 
-    /// Adds the member's reason for closing the connection to a connection error.
+    /// If `error` is a connection error, adds to it the member's reason for closing the connection.
     nonisolated func described(_ error: EtcdError, _ connection: EtcdConnection) -> EtcdError {
         guard case .unreachable = error, let farewell = connection.farewell else { return error }
         if case .other = farewell { return error }

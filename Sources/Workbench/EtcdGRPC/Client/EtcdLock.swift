@@ -14,8 +14,8 @@ import Synchronization
 /// ```
 /// The lock uses real time and runs outside the simulation, whose clock may be stopped.
 ///
-/// - Invariant: A client of the lock sends no request while the lease may have expired. This
-///   machine may have slept, and another process may have taken the lock.
+/// - Invariant: A client sends no request if the lock's lease may have expired. This machine may have slept, and
+///   another process may have taken the lock.
 package final class EtcdLock: Sendable {
     private struct State {
         var lease: Int64?
@@ -32,7 +32,7 @@ package final class EtcdLock: Sendable {
     private let renewal: Duration
     private let state = Mutex(State())
 
-    /// A lock at `key` in the etcd whose members are at `addresses`; not taken yet.
+    /// Creates a lock at `key` in the etcd whose members are at `addresses`, without taking the lock.
     ///
     /// - Throws: If the credentials cannot be used.
     package convenience init(
@@ -64,7 +64,7 @@ package final class EtcdLock: Sendable {
 
     /// Takes the lock, unless this object holds it already. The cluster's clock is paused meanwhile.
     ///
-    /// If the holder has crashed, this waits for its lease to expire, and passes a notice to `onWait`.
+    /// If the holder has crashed, this method passes a notice to `onWait`, and waits for the holder's lease to expire.
     ///
     /// - Throws: If another process holds the lock, or etcd cannot be reached.
     package func take(
@@ -112,7 +112,7 @@ package final class EtcdLock: Sendable {
         state.withLock { $0.renewal = task }
     }
 
-    /// Creates the key if it is absent. Otherwise returns its holder and its lease.
+    /// Creates the key if it is absent. Otherwise returns the lock's holder and the key's lease.
     private func acquire() async throws(EtcdGRPCError) -> (holder: String, lease: Int64)? {
         let read = RangeRequest(.key(key))
         if let present = try await ask(EtcdMethods.range, read).keyValues.first {
@@ -136,7 +136,7 @@ package final class EtcdLock: Sendable {
         return nil
     }
 
-    /// How long a lease was granted for, and how much of that is left; both 0 if there is none.
+    /// Returns a lease's granted duration and its remaining time. Both are 0 if `lease` is 0, which means no lease.
     private func leaseState(
         of lease: Int64
     ) async throws(EtcdGRPCError) -> (granted: Duration, left: Duration) {
@@ -169,7 +169,7 @@ package final class EtcdLock: Sendable {
             state.withLock { $0.renewed = now }
             return true
         }
-        // The lease has ended: etcd could not be reached for long, or this machine slept.
+        // The lease has expired, because etcd was unreachable for too long or this machine slept.
         guard let other = try? await acquire(), other.holder != holder else { return true }
         let why =
             "another Kubarium has taken over the etcd of this cluster (\(other.holder)): "

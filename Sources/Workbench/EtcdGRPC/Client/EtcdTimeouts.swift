@@ -6,9 +6,9 @@
 package struct EtcdTimeouts: Sendable {
     /// The timeout of one request, including the wait for a reachable member.
     package var request: Duration
-    /// The timeout of the TLS handshake. With only one member, also the timeout for connecting.
+    /// The timeout of the TLS handshake. If the client knows only one member, this timeout also limits connecting.
     package var dial: Duration
-    /// After how much silence a connection is tested, and how long the test may take.
+    /// How long a connection may be idle before a keepalive ping, and how long the ping's reply may take.
     package var keepaliveTime: Duration
     package var keepaliveTimeout: Duration
     /// How long a broken watch waits for a member on which it can resume.

@@ -1,7 +1,7 @@
 import Etcd
 import Simulation
 
-/// Pauses the cluster's clock until the cluster's watches have delivered its own writes.
+/// After each write by the cluster, pauses the cluster's clock until the cluster's watches have delivered that write.
 ///
 /// ```
 ///   put /a, revision 7 ──answered──▶ time held ──── event of revision 7 ────▶ time goes on
@@ -11,7 +11,7 @@ import Simulation
 final class OwnWrites: Sendable {
     private struct Watched {
         var range: KeyRange
-        /// The revision up to which events have come.
+        /// The revision up to which events have been received.
         var seen: Int64 = 0
         /// The revision that the clock waits for; 0 if it is not waiting.
         var awaited: Int64 = 0
@@ -30,7 +30,7 @@ final class OwnWrites: Sendable {
 
     // MARK: - Watches
 
-    /// Notes a new watch; returns its number for the other calls.
+    /// Registers a new watch, and returns the ID to pass to the other methods.
     func begin(_ range: KeyRange) -> Int {
         defer { state.value.nextID += 1 }
         state.value.watches[state.value.nextID] = Watched(range: range)
@@ -81,7 +81,7 @@ final class OwnWrites: Sendable {
         simulation.releaseTime()
     }
 
-    /// The single keys that were written; deletions of whole ranges are not waited for.
+    /// Returns the individual keys that were written. Range deletions are omitted, so the clock does not wait for them.
     private static func changedKeys(
         _ request: TransactionRequest, _ response: TransactionResponse
     ) -> [Key] {

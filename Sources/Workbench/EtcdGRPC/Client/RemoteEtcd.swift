@@ -11,8 +11,8 @@ package import Simulation
 ///                      ▲                                                          │
 ///                      └────────── RemoteWatch ◀──────────────────────────────────┘
 /// ```
-/// The cluster's clock is paused during a request, and after a write until the cluster's watches
-/// show it (`OwnWrites`). So the cluster sees a store without latency at any pace.
+/// The cluster's clock is paused during a request. After a write, it stays paused until the cluster's watches deliver
+/// that write (`OwnWrites`). So the store appears to have no latency at any pace.
 ///
 /// Differs: leases in a real etcd expire by the wall clock, not by the cluster's clock.
 package final class RemoteEtcd: EtcdService {
@@ -273,7 +273,7 @@ extension EtcdEndpoints {
             addresses, tls: tls, timeouts, on: MultiThreadedEventLoopGroup.singleton.next())
     }
 
-    /// The pieces of a snapshot, put together.
+    /// Downloads a snapshot, and joins its pieces.
     func snapshot(_ metadata: Metadata) async -> Result<SnapshotResponse, EtcdError> {
         let file = PiecedFile()
         do {

@@ -3,7 +3,7 @@ import Foundation
 import GRPCCore
 import Simulation
 
-/// A watch on a real etcd, which outlives the connection that it began on.
+/// A watch on a real etcd. The watch resumes on another connection if its connection fails.
 ///
 /// ```
 ///   etcd1 ── events … revision 41 ──✕
@@ -103,15 +103,15 @@ final class RemoteWatch: KeyValueWatch {
         while !Task.isCancelled {
             attempts += 1
             let failure = await readOnce(entrance, position, confirmation)
-            // A caller that required a leader gets the error and decides where to continue.
+            // If the caller required a leader, return the error, so that the caller can choose another member.
             let isConfirmed = await position.isConfirmed
             let isOrphan = failure == .unavailable && request.requiresLeader && isConfirmed
             guard failure.isOfTheConnection, !isOrphan else {
                 confirmation.yield(failure)
                 return await conclude(failure, entrance)
             }
-            // A confirmed watch is retried until its timeout. An unconfirmed one tries each member
-            // once, plus one attempt in case the first connection was stale.
+            // Retry a watch that etcd has confirmed until its timeout expires. For an unconfirmed watch, try each
+            // member once, and make one extra attempt in case the first connection was stale.
             let now = ContinuousClock.now
             if await position.takeProgress() || failingSince == nil { failingSince = now }
             let isLost = failingSince.map { now - $0 > etcd.endpoints.timeouts.watch } ?? false
@@ -175,7 +175,7 @@ final class RemoteWatch: KeyValueWatch {
     }
 }
 
-/// The position of a watch, from which it resumes after a reconnect.
+/// The position from which a watch resumes after a reconnect.
 private actor WatchPosition {
     private(set) var request: WatchRequest
     private(set) var isConfirmed = false

@@ -1,7 +1,7 @@
 import Etcd
 import GRPCCore
 
-/// etcd's errors as gRPC carries them: a code, and etcd's own text.
+/// Converts etcd's errors to their gRPC form, which is a status code and etcd's message.
 extension RPCError {
     init(_ error: EtcdError) {
         let code = Status.Code(rawValue: error.grpcCode.rawValue).flatMap(RPCError.Code.init)
@@ -10,7 +10,7 @@ extension RPCError {
 }
 
 extension EtcdError {
-    /// Converts the error of an RPC to etcd's error, or to gRPC's error with the wording of Go's client.
+    /// Converts an RPC error to the matching etcd error, or else to a gRPC error worded as in Go's client.
     init(_ error: any Error) {
         switch error {
         case let error as EtcdError: self = error

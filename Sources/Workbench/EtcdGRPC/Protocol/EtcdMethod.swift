@@ -2,9 +2,9 @@ import Encoding
 import Etcd
 import GRPCCore
 
-/// One method of etcd's gRPC services: its name, and what goes in and comes out.
+/// One method of etcd's gRPC services, with its name and its request and response types.
 ///
-/// Service and client are written against the same list.
+/// The server and the client use the same list of methods.
 struct EtcdMethod<Request: Sendable, Response: Sendable>: Sendable {
     let descriptor: MethodDescriptor
     var request: MessageCoding<Request>
@@ -12,7 +12,7 @@ struct EtcdMethod<Request: Sendable, Response: Sendable>: Sendable {
     /// Whether the request may be retried on another member if the first one did not answer.
     let isRepeatable: Bool
 
-    /// `name` is `KV/Range`, without the package.
+    /// `name` has the form `KV/Range`, without the protobuf package.
     fileprivate init(
         _ name: String, request: MessageCoding<Request>, response: MessageCoding<Response>,
         isRepeatable: Bool

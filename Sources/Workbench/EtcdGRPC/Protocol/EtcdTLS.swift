@@ -3,7 +3,7 @@ import PKI
 
 /// The two ends of mutual TLS between etcd and its clients.
 enum EtcdTLS {
-    /// BoringSSL enables Ed25519, which the cluster's keys use, only if it is listed explicitly.
+    /// The allowed algorithms. The cluster's keys use Ed25519, which BoringSSL enables only if it is listed.
     private static let algorithms: [SignatureAlgorithm] = [
         .ecdsaSecp256R1Sha256, .ed25519, .ecdsaSecp384R1Sha384, .ecdsaSecp521R1Sha512,
         .rsaPssRsaeSha256, .rsaPssRsaeSha384, .rsaPssRsaeSha512, .rsaPkcs1Sha256,
@@ -34,7 +34,7 @@ enum EtcdTLS {
         return try NIOSSLContext(configuration: settings)
     }
 
-    /// A client with `credentials`.
+    /// Returns a client TLS context that uses `credentials`.
     ///
     /// - Throws: NIOSSL's error if a certificate or the key cannot be read.
     static func clientContext(_ credentials: EtcdCredentials) throws -> NIOSSLContext {

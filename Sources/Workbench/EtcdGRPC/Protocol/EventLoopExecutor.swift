@@ -2,8 +2,8 @@ import NIOCore
 
 /// Runs tasks on the thread of an event loop.
 ///
-/// A request passes through about ten tasks between the socket and its handler. On Swift's own pool
-/// each would wake another thread; here they all run on the thread that has read the socket.
+/// A request passes through about ten tasks between the socket and its handler. On Swift's own thread pool, each task
+/// would wake another thread. With this executor, all of them run on the thread that read the socket.
 final class EventLoopExecutor: TaskExecutor {
     let loop: any EventLoop
 

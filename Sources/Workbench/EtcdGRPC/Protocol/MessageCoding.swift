@@ -10,7 +10,7 @@ struct MessageCoding<Message: Sendable>: MessageSerializer, MessageDeserializer 
         Bytes(encode(message))
     }
 
-    /// - Throws: gRPC's `Internal`, as Go's server does, for bytes that are not this message.
+    /// - Throws: gRPC's `Internal` error if the bytes are not a valid message, as Go's server does.
     func deserialize<Bytes: GRPCContiguousBytes>(_ bytes: Bytes) throws -> Message {
         do { return try decode(bytes.withUnsafeBytes { ArraySlice($0) }) } catch {
             throw RPCError(

@@ -10,7 +10,7 @@ import NIOCore
 /// more than 200 control frames in 30 seconds as an attack and closes the connection. Without this
 /// handler, a client would lose its connection after about a hundred quick requests.
 ///
-/// While the peer does not read, pings are passed on and counted, so that answers cannot pile up.
+/// If the peer stops reading, this handler passes pings on for nio-http2 to count, so that answers cannot pile up.
 final class PingAnswerer: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
@@ -30,8 +30,7 @@ final class PingAnswerer: ChannelInboundHandler {
     }
 }
 
-/// Takes the pings out of a stream of HTTP/2 frames, however the stream is cut into pieces
-/// (RFC 9113 §4.1, §6.7).
+/// Removes the pings from a stream of HTTP/2 frames, which may arrive in arbitrary pieces (RFC 9113 §4.1, §6.7).
 struct PingFilter {
     private static let prefaceSize = 24
     private static let headSize = 9
@@ -44,7 +43,7 @@ struct PingFilter {
     /// How many bytes of the current frame remain to be passed on unchanged.
     private var passing: Int
 
-    /// A client's side of the stream begins with a preface of its own.
+    /// A stream from a client begins with a connection preface, which is passed on unchanged.
     init(behindPreface: Bool) { passing = behindPreface ? Self.prefaceSize : 0 }
 
     /// Splits the input into the bytes to pass on, and the answers to the pings that were removed.

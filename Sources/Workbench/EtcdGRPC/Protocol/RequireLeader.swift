@@ -1,4 +1,4 @@
-/// The gRPC metadata by which a client asks to fail, not wait, when there is no leader.
+/// The gRPC metadata that makes a request fail, instead of waiting, when etcd has no leader.
 ///
 /// Upstream: etcd api/v3rpc/rpctypes/metadatafields.go.
 enum RequireLeader {

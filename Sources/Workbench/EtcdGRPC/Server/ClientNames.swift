@@ -11,7 +11,7 @@ import Synchronization
 final class ClientNames: Sendable {
     private let names = Mutex<[String: String]>([:])
 
-    /// The common name behind `peer`, as gRPC writes addresses: `ipv4:127.0.0.1:40312`.
+    /// Returns the common name of the client at `peer`, an address in gRPC's format such as `ipv4:127.0.0.1:40312`.
     func name(of peer: String) -> String? { names.withLock { $0[peer] } }
 
     fileprivate func note(_ name: String?, for peer: String) {
@@ -19,8 +19,8 @@ final class ClientNames: Sendable {
     }
 }
 
-/// Notes the client's name when TLS is done, forgets it when the connection ends, and closes a
-/// connection that takes too long.
+/// Records the client's name after the TLS handshake, and removes the name when the connection
+/// ends. Closes the connection if the handshake takes too long.
 final class HandshakeObserver: ChannelInboundHandler {
     typealias InboundIn = Any
     private let names: ClientNames

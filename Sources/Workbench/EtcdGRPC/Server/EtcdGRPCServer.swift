@@ -16,7 +16,7 @@ package import Simulation
 /// ```
 /// Requests wait until somebody drives the simulation.
 package final class EtcdGRPCServer: Sendable {
-    /// The port on which it listens.
+    /// The port on which the server listens.
     package let port: Int
     private let serving: Task<Void, Never>
 
@@ -70,7 +70,7 @@ package final class EtcdGRPCServer: Sendable {
         configuration.rpc.maxRequestPayloadSize = Defaults.requestBytesMax
         configuration.http2.maxConcurrentStreams = Defaults.streamsMax
         configuration.http2.targetWindowSize = 1 << 20
-        // etcdctl pings every 2 s, with calls or without.
+        // etcdctl pings every 2 s, even if it has no active calls.
         configuration.connection.keepalive.clientBehavior = .init(
             minPingIntervalWithoutCalls: .seconds(1), allowWithoutCalls: true)
         return configuration

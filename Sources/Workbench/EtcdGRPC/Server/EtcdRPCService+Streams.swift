@@ -10,7 +10,7 @@ extension EtcdRPCService {
         registerWatch(&router)
     }
 
-    /// A snapshot comes in pieces, so that no message is too long.
+    /// Registers the snapshot RPC, which sends a snapshot in pieces so that no message is too long.
     private func registerSnapshot(_ router: inout RPCRouter<some ServerTransport>) {
         let method = EtcdMethods.snapshot
         router.registerHandler(
@@ -106,7 +106,7 @@ extension EtcdRPCService {
         }
     }
 
-    /// Like `entrance.ask`, with errors as gRPC carries them.
+    /// Like `entrance.ask`, but converts errors to their gRPC form.
     private func asking<Answer: Sendable>(
         _ body: @escaping @Sendable () async throws(EtcdError) -> Answer
     ) async throws -> Answer {

@@ -3,7 +3,7 @@ import GRPCCore
 
 /// etcd's gRPC services; each method forwards to the etcd in the simulation.
 ///
-/// That etcd implements the methods. This type only carries the messages.
+/// The simulated etcd implements the methods. This type only carries the messages.
 struct EtcdRPCService: RegistrableRPCService {
     let entrance: SimulationEntrance
     let names: ClientNames
@@ -33,7 +33,7 @@ struct EtcdRPCService: RegistrableRPCService {
             commonName: names.name(of: context.remotePeer))
     }
 
-    /// Whether the client wants an error instead of waiting when there is no leader.
+    /// Whether the request must fail, instead of waiting, when etcd has no leader.
     ///
     /// Upstream: etcd api/v3rpc/rpctypes/metadatafields.go `MetadataRequireLeaderKey`.
     func requiresLeader(_ metadata: Metadata) -> Bool {

@@ -10,7 +10,7 @@ struct LoopbackListener: HTTP2ServerTransport.ListenerFactory {
     let tls: NIOSSLContext
     let names: ClientNames
     let port: Int
-    /// Completed with the listening port, or with the error of binding it.
+    /// This promise succeeds with the listening port, or fails if the port cannot be bound.
     let bound: EventLoopPromise<Int>
     let entrance: SimulationEntrance
     let pages: PlainAnswer.Source?

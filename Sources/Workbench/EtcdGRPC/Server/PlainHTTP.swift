@@ -15,14 +15,14 @@ package struct PlainAnswer: Sendable {
         self.body = body
     }
 
-    /// Answers inside the simulation.
+    /// A function that answers a request inside the simulation.
     package typealias Source =
         @Sendable (_ method: String, _ path: String, _ body: [UInt8]) async -> PlainAnswer
 }
 
 /// Takes a connection away from gRPC if its client has chosen HTTP/1.1, as curl does.
 ///
-/// gRPC writes its first frame before the handshake is over, so that frame waits here.
+/// gRPC writes its first frame before the handshake ends, so this handler holds that frame back.
 final class ProtocolSwitch: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundIn = ByteBuffer

@@ -15,7 +15,7 @@ package final class ServedMembers: Sendable {
         addresses.withLock { $0[id] = "https://127.0.0.1:\(port)" }
     }
 
-    /// The same list, with the addresses at which real clients find the members.
+    /// Returns `list` with the addresses at which real clients can reach the members.
     func translated(_ list: MemberList) -> MemberList {
         let addresses = addresses.withLock { $0 }
         func translate(_ member: StoreMember) -> StoreMember {

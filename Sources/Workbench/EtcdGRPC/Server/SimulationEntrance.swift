@@ -5,7 +5,7 @@ import Simulation
 struct SimulationEntrance: Sendable {
     let simulation: Simulation
 
-    /// Runs `body` as a task of the cluster, which is cancelled when the calling task is.
+    /// Runs `body` as a task in the simulation. Cancelling the calling task also cancels that task.
     ///
     /// Waits until somebody drives the simulation.
     func ask<Answer: Sendable>(

@@ -134,8 +134,8 @@ final class WatchSession: Sendable {
             return
         }
         if error == .unavailable {
-            // The whole stream ends, not just this watch: the member has lost its group or has
-            // stopped.
+            // End the whole stream, not just this watch, because the member has stopped or has lost contact with its
+            // group.
             state.value.failure = error
             queue.finish()
             return

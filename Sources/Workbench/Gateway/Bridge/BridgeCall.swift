@@ -5,7 +5,7 @@ import Simulation
 /// The gateway's end of one call through a session's bridge: a watch, a log, a command or a connection.
 final class BridgeCall: ByteSource, ByteSink {
     private struct State {
-        /// The total size of `outputs`. Unit: bytes.
+        /// The total size of `outputs`, in bytes.
         var backlog = 0
         var unread: ArraySlice<UInt8> = []
         var isStarted = false
@@ -30,7 +30,7 @@ final class BridgeCall: ByteSource, ByteSink {
 
     func submit(_ input: CallInput) { if !outputs.isFinished { onInput(input) } }
 
-    /// Queues an output. The session never waits, so the call ends if the client stops reading.
+    /// Queues an output. Ends the call if the client has stopped reading, because the session cannot wait.
     func take(_ output: CallOutput) {
         if case .end = output { return end() }
         outputs.send(output)
@@ -69,7 +69,7 @@ final class BridgeCall: ByteSource, ByteSink {
 
     // MARK: - Commands
 
-    /// Ends the call if it has not started in time, since the gateway does not report a failed handshake.
+    /// Ends the call unless it starts within `limit`. The gateway does not report a failed handshake in any other way.
     func leave(unlessStartedWithin limit: Duration) {
         simulation.spawn("bridge handshake") { [self] in
             try? await simulation.sleep(for: limit)
@@ -141,7 +141,7 @@ final class BridgeCall: ByteSource, ByteSink {
 }
 
 extension CallOutput {
-    /// The size of the stream data in this output. Unit: bytes.
+    /// The size of the stream data in this output, in bytes.
     fileprivate var size: Int {
         switch self {
         case .bytes(let bytes), .errorBytes(let bytes): bytes.count

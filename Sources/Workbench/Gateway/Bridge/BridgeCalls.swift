@@ -14,7 +14,7 @@ final class BridgeCalls: ClientBridge {
     /// The only accepted client certificate, as DER. TLS has verified that the client holds its key.
     private let admitted: [UInt8]
     private let inputs = Mutex<ArraySlice<ClientInput>>([])
-    /// What the session's thread has asked for, in order.
+    /// The work that the session's thread has requested, in order.
     private let orders = Mutex<[@Sendable () -> Void]>([])
     private let calls: Confined<(last: Int, open: [Int: BridgeCall])>
 
@@ -108,7 +108,7 @@ final class BridgeCalls: ClientBridge {
         APIResponse(status: status.code, body: .value(status.value.withKindFirst))
     }
 
-    /// Each connection is a separate call, because the end of a tunnel is not reported.
+    /// Makes a separate call for each connection, because the gateway does not report when a tunnel ends.
     private struct Ports: PodPorts {
         let calls: BridgeCalls
         let request: OutsideRequest

@@ -15,17 +15,17 @@ package struct BridgeServer {
     package let bridge: any ClientBridge
     /// `https://127.0.0.1:PORT`.
     package let server: String
-    /// The name of its context in the kubeconfig.
+    /// The name of the bridge's context in the kubeconfig.
     package let context: String
     private let listener: GatewayListener
     private let hasStopped = DispatchSemaphore(value: 0)
-    /// Restores the user's kubeconfig context, then runs its argument. A second caller waits for
-    /// the first, so that the process does not exit while the file is locked.
+    /// A closure that restores the user's kubeconfig context, then calls the closure passed to it. A second caller
+    /// waits for the first, so that the process does not exit while the file is locked.
     private let withdraw: @Sendable (() -> Void) -> Void
     /// Signal handlers that restore the user's context before the process exits.
     private let signals: [any DispatchSourceSignal]
 
-    /// Listens on a free port of 127.0.0.1, and adds credentials for this run only to the kubeconfig at `path`.
+    /// Listens on a free port of 127.0.0.1. Adds credentials, valid only for this run, to the kubeconfig at `path`.
     ///
     /// - Throws: If the file is not a kubeconfig, or cannot be written.
     package init(kubeconfig path: String) throws(GatewayError) {

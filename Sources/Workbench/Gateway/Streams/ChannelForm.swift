@@ -24,7 +24,7 @@ struct ChannelForm: Sendable {
     static let ofCommands = all.keys.sorted()
     /// The subprotocols for port-forward.
     static let ofPorts = ["", "v4.base64.channel.k8s.io", "v4.channel.k8s.io"]
-    /// A message on this stream closes the stream whose number is its payload.
+    /// The stream number for control messages. Such a message closes the stream whose number is in its payload.
     static let endOfStream: UInt8 = 255
 
     let isBase64: Bool

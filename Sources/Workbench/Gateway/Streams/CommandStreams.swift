@@ -41,7 +41,7 @@ struct CommandStreams: Sendable {
         await port.close()
     }
 
-    /// Also drain a stream that the client did not request, or the command would block.
+    /// Forwards one stream. An unwanted stream is read and discarded, because the command would otherwise block.
     private func pump(_ source: BytePipe, _ isWanted: Bool, _ stream: UInt8) async {
         defer { source.closeReading() }
         while let bytes = try? await source.read(upTo: Defaults.streamReadBytes) {

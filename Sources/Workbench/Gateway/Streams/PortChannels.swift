@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// The older WebSocket protocol for port-forward: two streams for each port in the query.
+/// The older WebSocket protocol for port-forward, which uses two streams for each port in the query.
 ///
 /// ```
 ///   ?ports=80&ports=443      0: data of 80   1: errors of 80   2: data of 443   3: errors of 443

@@ -1,7 +1,7 @@
 import NIOCore
 import NIOWebSocket
 
-/// Carries the messages of a port as plain bytes, without WebSocket's frames: for SPDY.
+/// Carries a port's messages as plain bytes without WebSocket framing, as SPDY requires.
 ///
 /// Incoming bytes are delivered to the port in arbitrary pieces.
 final class ByteStreamHandler: ChannelDuplexHandler {
@@ -25,7 +25,7 @@ final class ByteStreamHandler: ChannelDuplexHandler {
         context.write(wrapOutboundOut(unwrapOutboundIn(data).data), promise: promise)
     }
 
-    /// The client closes after it has read the end of all streams, so give it a moment.
+    /// On a `CloseOrder`, waits a moment before closing, so that the client can read the end of all streams.
     func triggerUserOutboundEvent(
         context: ChannelHandlerContext, event: Any, promise: EventLoopPromise<Void>?
     ) {

@@ -8,7 +8,7 @@ import Simulation
 ///     streamType: error   port: 80   requestID: 0  ◀── why there is no connection
 ///     streamType: data    port: 80   requestID: 0  ◀─▶ its bytes
 /// ```
-/// A connection whose server does not read holds up the others of its tunnel, as upstream.
+/// As upstream, a connection whose server stops reading blocks the other connections in its tunnel.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/portforward/constants.go,
 /// pkg/kubelet `cri/streaming/portforward/httpstream.go`.

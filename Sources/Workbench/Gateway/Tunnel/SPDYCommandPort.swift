@@ -17,9 +17,9 @@ final class SPDYCommandPort: MessagePort {
     private struct State {
         var reader = SPDYReader()
         var writer = SPDYWriter()
-        /// The streams that are open: `[number of the stream in a message: SPDY's id]`.
+        /// The open streams. Maps the stream number used in messages to the SPDY stream ID.
         var streams: [UInt8: UInt32] = [:]
-        /// Messages that have been parsed but not received yet.
+        /// Messages that have been parsed, but that `receive` has not returned yet.
         var inbox: [[UInt8]] = []
     }
     private static let kinds = ["stdin", "stdout", "stderr", "error", "resize"]

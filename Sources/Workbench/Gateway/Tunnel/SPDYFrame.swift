@@ -6,7 +6,7 @@
 /// ```
 /// Source: SPDY Protocol draft 3.1, section 2.2. Upstream: moby/spdystream spdy/types.go.
 enum SPDYFrame: Hashable, Sendable {
-    /// A client opens a stream; `isFinal` if it will send nothing on it.
+    /// A client opens a stream. `isFinal` is true if the client will send no data on that stream.
     case synStream(id: UInt32, headers: [SPDYHeader], isFinal: Bool)
     case synReply(id: UInt32)
     case reset(id: UInt32, status: UInt32)

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// An upgrade of a connection to SPDY, as clients asked for it before there were WebSockets.
+/// The handshake that upgrades a connection to SPDY, which clients used before WebSockets.
 ///
 /// ```
 ///   ▶ Upgrade: SPDY/3.1     X-Stream-Protocol-Version: v5.channel.k8s.io, and others
@@ -16,9 +16,9 @@ struct SPDYHandshake: Sendable {
 
     /// Chooses the client's first protocol version that is among `offered`.
     ///
-    /// - Throws: 400 or 403 if nothing is agreed on.
+    /// - Throws: 400 or 403 if no protocol version can be negotiated.
     init(_ request: APIRequest, offered: [String]) throws(Status) {
-        // A proxy may have joined the client's lines.
+        // A proxy may have joined the client's header lines into one.
         let asked = request.headers.all(Self.field).flatMap { line in
             line.split(separator: ",").map { String($0.drop { $0 == " " }) }
         }

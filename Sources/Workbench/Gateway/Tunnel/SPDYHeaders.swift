@@ -15,14 +15,14 @@ enum SPDYHeaders {
         return bytes
     }()
 
-    /// The Adler-32 of the dictionary, which names it.
+    /// The Adler-32 checksum that identifies the dictionary.
     static let dictionaryID: UInt32 = 0xe3c6_a7c2
-    /// Deflate with a window of 32 KiB, and a dictionary.
+    /// The zlib header, which specifies deflate with a 32 KiB window and a preset dictionary.
     static let streamHead: [UInt8] = [0x78, 0xbb]
     static let dictionaryFlag: UInt8 = 0x20
-    /// The size of deflate's window. Unit: bytes.
+    /// The size of deflate's window, in bytes.
     static let windowBytes = 32_768
-    /// The maximum size of one stream's headers. Unit: bytes.
+    /// The maximum size of one stream's headers, in bytes.
     static let blockBytesMax = 65_536
     static let fieldsMax = 200
 
@@ -53,7 +53,7 @@ enum SPDYHeaders {
     ]
 }
 
-/// Reads blocks of fields, in the order in which they came.
+/// Reads header blocks, in the order in which they arrived.
 struct SPDYHeaderReader: Sendable {
     private var window: [UInt8] = []
     private var hasBegun = false

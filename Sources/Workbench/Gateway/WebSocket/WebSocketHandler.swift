@@ -22,7 +22,7 @@ final class WebSocketHandler: ChannelDuplexHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let frame = unwrapInboundIn(data)
-        // After our close frame, only the peer's close frame matters.
+        // After this handler has sent a close frame, it ignores everything except the peer's close frame.
         if isClosing, frame.opcode != .connectionClose { return }
         guard frame.maskKey != nil, !frame.rsv1, !frame.rsv2, !frame.rsv3 else {
             return close(context, .protocolError)

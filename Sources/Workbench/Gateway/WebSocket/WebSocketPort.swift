@@ -9,16 +9,16 @@ import Simulation
 ///   socket ─ deliver ─▶ inbox ─ receive ─▶ simulation      a full inbox stops the reading
 ///   socket ◀──────────────────── send ──── simulation      a slow client stops the sender
 /// ```
-/// Once the client is gone `receive` gives nil and `send` gives false.
+/// After the client has disconnected, `receive` returns nil and `send` returns false.
 final class WebSocketPort: Sendable {
     private static let messageOverhead = 64
     private let client: ResponseChannel
     private let opcode: WebSocketOpcode
     private let inbox: Mailbox<[UInt8]>
-    /// The size of the inbox, plus `messageOverhead` for each message. Unit: bytes.
+    /// The size of the inbox in bytes, plus `messageOverhead` for each message.
     private let inboxBytes: Confined<Int>
 
-    /// `isText` says in which kind of frames messages are sent.
+    /// If `isText` is true, messages are sent in text frames instead of binary frames.
     init(_ client: ResponseChannel, _ simulation: Simulation, isText: Bool) {
         self.client = client
         opcode = isText ? .text : .binary

@@ -1,10 +1,10 @@
 package import LabPrompt
 import Tutor
 
-/// The host of a `PipedSession`. It passes all output on, and counts how much the present command has printed.
+/// The host of a `PipedSession`. It forwards all output, and counts the bytes that the current command has printed.
 package final class PipeHost: SessionHost {
     private let write: (LabSession.Shown) -> Void
-    /// What programs have printed since `PipedSession` last set this to zero. Unit: bytes.
+    /// How many bytes programs have printed since `PipedSession` last reset this count.
     var outputBytes = 0
 
     /// `write` gets what a terminal would show, echoes included.

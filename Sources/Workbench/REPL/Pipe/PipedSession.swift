@@ -6,8 +6,8 @@ package import Labs
 import Session
 import Simulation
 
-/// A session whose lines come from a pipe or a file: runs them at pace instant and prints what a
-/// terminal would show.
+/// A session that reads lines from a pipe or a file, runs them at the `instant` pace, and prints
+/// what a terminal would show.
 ///
 /// Nobody can press Ctrl-C, so each command has limits on cluster time, processor time and output.
 /// Wall-clock time is not limited, so that the same input gives the same output on every machine.
@@ -20,7 +20,7 @@ package final class PipedSession {
     /// What one command may use up.
     package struct Limits: Sendable {
         package var work = Session.Defaults.commandWork
-        /// Unit: bytes.
+        /// The output limit, in bytes.
         package var output = Defaults.commandOutputBytes
 
         package init() {}
@@ -34,7 +34,7 @@ package final class PipedSession {
         texts = labSession.texts
     }
 
-    /// Runs all lines; gives the last command's exit code.
+    /// Runs all lines, and returns the last command's exit code.
     package func run(lines: some Sequence<String>, lab: Lab? = nil) -> Int32 {
         if let lab { host.show(.own(labSession.open(lab))) }
         // Keep a reference: looking up a terminal after it has ended would open a new one.
@@ -64,7 +64,7 @@ package final class PipedSession {
 
     private func enter(_ line: String, at name: String) {
         let simulation = labSession.session.simulation
-        // Work that background jobs do in the pause before the line does not count against the line's limits.
+        // Pause first, so that what background jobs do during the pause does not count toward this line's limits.
         labSession.session.pause(for: Session.Defaults.typingPause)
         host.outputBytes = 0
         let workBefore = simulation.workTime
@@ -81,7 +81,7 @@ package final class PipedSession {
         }
     }
 
-    /// Sends end-of-file to any program that still reads, so that its exit code counts.
+    /// Sends end-of-file to any program that is still reading, so that the session can return its exit code.
     private func finish() -> Int32 {
         let session = labSession.session
         let name = session.control.terminal

@@ -2,8 +2,8 @@ import Encoding
 import Foundation
 import UserFiles
 
-/// The lines of standard input. Each is returned as soon as it has arrived, because the program
-/// that writes them may wait for the output of the line before.
+/// The lines of standard input. Each line is returned as soon as it arrives, because the writing
+/// program may wait for one line's output before it sends the next line.
 final class StandardInputLines: Sequence, IteratorProtocol {
     /// Set if the sequence has ended at a line that is too long or not UTF-8.
     private(set) var error: String?

@@ -3,55 +3,55 @@ import Foundation
 import Platform
 import Tutor
 
-/// Snapshots of the whole process, to which `undo` and `reset` return instead of replaying hours.
+/// Snapshots of the whole process. `undo` and `reset` resume a snapshot instead of replaying hours of the session.
 ///
 /// Suspended tasks cannot be copied, but a process can. `take` forks a copy that waits on a socket. To go back, the
 /// prompt sends the copy a message and exits; in the copy, `take` then returns that message. The learner's shell waits
 /// for `SnapshotKeeper`, the parent of all these processes.
 ///
 /// **Invariants**
-/// 1. A snapshot shares all memory that has not changed since. Before one is added, the others are thinned
-///    out until they fit `Defaults.snapshotBytes`. The newest is spared, because `undo` needs it.
-/// 2. A snapshot knows only older ones, so `restore` ends all that are newer than its target.
+/// 1. A snapshot shares all memory that has not changed since it was taken. Before a snapshot is added, others are
+///    dropped until the rest fit `Defaults.snapshotBytes`. The newest is kept, because `undo` needs it.
+/// 2. A snapshot knows only about older snapshots, so `restore` ends all snapshots that are newer than its target.
 @MainActor
 final class ProcessSnapshots<Mark, Message: Codable> {
     private struct Snapshot {
         let mark: Mark
         let process: pid_t
         let socket: Int32
-        /// The processor time that a replay needs to reach this snapshot. Unit: microseconds.
+        /// The processor time that a replay needs to reach this snapshot, in microseconds.
         let work: Int
     }
 
-    /// Order: oldest first.
+    /// The snapshots, oldest first.
     private var snapshots: [Snapshot] = []
-    /// The processor time from which work is counted. Unit: microseconds.
+    /// The processor clock reading at which the current work measurement began, in microseconds.
     private var start = 0
-    /// The work that was done before `start`. Unit: microseconds.
+    /// The work that was done before `start`, in microseconds.
     private var work = 0
 
     /// The mark of each snapshot, oldest first.
     var marks: [Mark] { snapshots.map(\.mark) }
 
-    /// Restarts the count of work, because `undo` would not replay the work done so far.
+    /// Restarts the work measurement, because `undo` would not replay the work done so far.
     func countFromNow() { start = clock() }
 
-    /// Whether replaying the time since the last snapshot would keep the learner waiting.
+    /// Whether so much work was done since the last snapshot that replaying it would keep the learner waiting.
     var isDue: Bool { Duration.microseconds(clock() - start) >= Defaults.snapshotInterval }
 
-    /// Takes a snapshot, and returns nil. After a `restore`, returns again in the snapshot with the message.
+    /// Takes a snapshot, and returns nil. After a `restore`, the call returns again in the snapshot, with the message.
     func take(at mark: Mark) -> Message? {
         work += clock() - start
         defer { countFromNow() }
         guard ForkPool.canFork, SnapshotKeeper.start() else { return nil }
         thinOut()
         var message: Message?
-        // A snapshot that becomes the prompt leaves a new one in its place.
+        // When a snapshot becomes the prompt, it forks a new snapshot to replace itself.
         while let next = leaveCopy(at: mark) { message = next }
         return message
     }
 
-    /// Ends the snapshots whose marks are `isUseless`.
+    /// Ends each snapshot if `isUseless` returns true for its mark.
     func drop(where isUseless: (Mark) -> Bool) {
         for index in snapshots.indices.reversed() where isUseless(snapshots[index].mark) {
             end(index)
@@ -64,7 +64,7 @@ final class ProcessSnapshots<Mark, Message: Codable> {
         while snapshots.count > index + 1 { end(index + 1) }
         let target = snapshots[index]
         fflush(nil)
-        // The snapshot reads until the stream ends, so it cannot start before the keeper has been told about it.
+        // The snapshot starts when the stream ends, so tell the keeper before shutting the socket down.
         guard Sockets.send(Array(data), to: target.socket) else { return end(index) }
         SnapshotKeeper.handOver(to: target.process)
         shutdown(target.socket, Int32(SHUT_WR))
@@ -92,7 +92,7 @@ final class ProcessSnapshots<Mark, Message: Codable> {
         let data = try? FileHandle(fileDescriptor: ends.other, closeOnDealloc: true).readToEnd()
         guard let message = data.flatMap({ try? JSONDecoder().decode(Message.self, from: $0) })
         else { _exit(0) }
-        // The prompt may have ended some of the older ones meanwhile.
+        // The prompt may have ended some older snapshots in the meantime.
         for index in snapshots.indices.reversed() where Self.hasEnded(snapshots[index]) {
             end(index)
         }
@@ -133,10 +133,10 @@ final class ProcessSnapshots<Mark, Message: Codable> {
 
 /// Chooses which snapshot to drop, so that older snapshots lie further apart than newer ones.
 enum SnapshotThinning {
-    /// Returns the index of the snapshot whose removal leaves the smallest gap relative to its age. It is never the
-    /// newest.
+    /// Returns the index of the snapshot whose removal leaves the smallest gap relative to its age.
+    /// Never picks the newest.
     ///
-    /// `works` is the processor time up to each snapshot, in ascending order, and `now` that up to the present.
+    /// `works` is the processor time used up to each snapshot, in ascending order. `now` is the time used so far.
     static func leastNeeded(of works: [Int], now: Int) -> Int? {
         func cost(_ index: Int) -> Double {
             let gap = works[index + 1] - (index == 0 ? 0 : works[index - 1])

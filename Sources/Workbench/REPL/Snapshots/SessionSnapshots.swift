@@ -29,11 +29,11 @@ final class SessionSnapshots {
         self.interactive = interactive
     }
 
-    /// Ends the snapshots of a cluster that was left, and takes a snapshot if one is due. If the process has just
-    /// resumed from that snapshot, returns the event that completes the `undo` or `reset`.
+    /// Ends the snapshots of any previous cluster, and takes a snapshot if one is due. If the process has just resumed
+    /// from that snapshot, returns the event that completes the `undo` or `reset`.
     func takeIfDue() -> InteractiveSession.Event? {
         snapshots.drop { $0.generation != labSession.generation }
-        // Do not count the boot, because a snapshot would keep the memory of an unused cluster.
+        // Exclude the boot from the counted work, or an unused cluster would get a snapshot, which wastes memory.
         if labSession.commands.isEmpty { snapshots.countFromNow() }
         guard labSession.canRewind, snapshots.isDue else { return nil }
         let session = labSession.session

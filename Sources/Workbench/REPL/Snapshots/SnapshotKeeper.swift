@@ -11,10 +11,10 @@ import Tutor
 ///           ├─ snapshot
 ///           └─ snapshot
 /// ```
-/// All those processes are its children, and end with it. It exits when a prompt ends without a successor, with that
-/// prompt's exit code.
+/// The prompt and the snapshots are the keeper's children, and end with the keeper. When a prompt
+/// exits without a successor, the keeper exits with that prompt's exit code.
 package enum SnapshotKeeper {
-    /// The keeper's process, and the pipe on which it reads the ids of successors.
+    /// The keeper's process ID, and the pipe on which the keeper reads the IDs of successors.
     @MainActor private static var link: (keeper: pid_t, successors: Int32)?
 
     /// Turns this process into the keeper, and returns in a child. Returns false if the process cannot fork.
@@ -43,7 +43,7 @@ package enum SnapshotKeeper {
         return true
     }
 
-    /// Forks a further child of the keeper. Returns true in it, and false in the caller, also if the fork has failed.
+    /// Forks another child of the keeper. Returns true in that child, and false in the caller even if the fork fails.
     @MainActor static func forkSibling() -> Bool {
         fflush(nil)
         let middle = OwnProcess.makeCopy()
@@ -59,7 +59,7 @@ package enum SnapshotKeeper {
         return true
     }
 
-    /// Says that `successor` is the prompt from now on.
+    /// Tells the keeper that `successor` is now the prompt.
     @MainActor static func handOver(to successor: pid_t) {
         var id = successor
         _ = link.map { write($0.successors, &id, MemoryLayout<pid_t>.size) }
@@ -85,7 +85,7 @@ package enum SnapshotKeeper {
             guard child == prompt else { continue }
             switch status & 0x7f {
             case 0: _exit(status >> 8 & 0xff)
-            // Ctrl-Z in an editor has stopped the prompt; the learner's shell sees only the keeper.
+            // Ctrl-Z in an editor stopped the prompt. Stop too, since the learner's shell sees only the keeper.
             case 0x7f: if !hasContinued(child) { raise(SIGSTOP) }
             case let signal:
                 // The shell sees an ordinary exit, and so would not restore the terminal's settings itself.
@@ -95,7 +95,7 @@ package enum SnapshotKeeper {
         }
     }
 
-    /// If the whole job was stopped, the keeper learns of the child's stop only after SIGCONT.
+    /// Whether `child` has resumed. If the whole job was stopped, the keeper learns of the stop only after SIGCONT.
     private static func hasContinued(_ child: pid_t) -> Bool {
         var info = siginfo_t()
         return waitid(P_PID, id_t(child), &info, WCONTINUED | WNOHANG) == 0 && info.si_signo != 0

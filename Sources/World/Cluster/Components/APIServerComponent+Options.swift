@@ -39,7 +39,7 @@ extension APIServerComponent {
         return configuration
     }
 
-    /// A configuration with the issuer and the keys of service accounts' tokens.
+    /// Returns a configuration that has the issuer and the keys for service account tokens.
     private func tokenConfiguration() throws -> Configuration {
         let together =
             "--service-account-signing-key-file, --service-account-issuer, and --api-audiences "
@@ -165,7 +165,7 @@ extension APIServerComponent {
             StorageEncryption.init)
     }
 
-    /// The audit log of `--audit-policy-file` and `--audit-log-path`, where `-` is standard output.
+    /// Returns the audit log set by `--audit-policy-file` and `--audit-log-path`. The path `-` is standard output.
     private func auditLog() throws -> AuditLog? {
         let process = start.process
         let target = settings.text("--audit-log-path")
@@ -184,8 +184,8 @@ extension APIServerComponent {
         return AuditLog(policy) { try? process.files.append(file, $0) }
     }
 
-    /// Parses the YAML file at `path`. Error messages begin with `context`, followed by `reading`
-    /// if the file cannot be read.
+    /// Parses the YAML file at `path`. Each error message begins with `context`. If the file cannot be read, the
+    /// message continues with `reading` and the path.
     private func parse<Parsed>(
         _ path: String, context: String, reading: String, _ parse: (Value) throws -> Parsed
     ) throws -> Parsed {

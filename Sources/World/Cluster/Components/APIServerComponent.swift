@@ -120,7 +120,7 @@ struct APIServerComponent: Component {
 
     private var etcdURLs: [String] { start.settings.list("--etcd-servers") ?? [] }
 
-    /// The first of `--etcd-servers` that answers; each failure goes to the log.
+    /// Returns the first of `--etcd-servers` that responds, and logs each failure.
     private func dial(_ dialer: EtcdDialer) async -> EtcdPort? {
         for url in etcdURLs {
             let address = url.splitOnce("://")?.1 ?? url
@@ -150,14 +150,14 @@ struct APIServerComponent: Component {
         throw ClusterError("context deadline exceeded")
     }
 
-    /// - Throws: When etcd has restarted and is unreachable or has different data than `first`.
+    /// - Throws: If a restarted etcd is unreachable, or its data differs from the data of `first`.
     private func follow(_ first: EtcdPort, _ dialer: EtcdDialer, for server: APIServerProcess)
         async throws
     {
         while true {
             try await cluster.etcdStarts.wait()
             guard let port = await dial(dialer) else {
-                // The etcd member that has started may be on another node.
+                // In a stacked etcd, the member that just started may be on another node, so keep waiting.
                 if cluster.topology.isStacked { continue }
                 throw ClusterError("lost the connection to etcd")
             }
@@ -169,7 +169,7 @@ struct APIServerComponent: Component {
     }
 }
 
-/// What the API server's listener offers to components, which send whole messages.
+/// The interface that the API server's listener offers to components, which send whole messages instead of bytes.
 final class APIPort: HealthCheckTarget {
     let server: APIServerProcess
     let certificate: ServingCertificate

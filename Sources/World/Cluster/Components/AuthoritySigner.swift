@@ -1,7 +1,7 @@
 import ControllerManager
 import PKI
 
-/// The cluster's CA, as the controller that signs certificate requests uses it.
+/// Lets the controller that signs certificate requests use the cluster's CA.
 struct AuthoritySigner: RequestSigner {
     let authority: CertificateAuthority
 

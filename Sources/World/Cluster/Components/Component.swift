@@ -18,13 +18,13 @@ protocol Component: Sendable {
     /// - Throws: If the component fails before it is cancelled.
     func run() async throws
 
-    /// The memory needed to start. With a lower limit the container is killed. Unit: bytes.
+    /// The bytes of memory that the component needs to start. With a lower limit, the container is killed.
     static var leastMemory: Int { get }
     /// The arguments to parse as flags.
     static func words(of process: Process, in cluster: Cluster) -> [String]
     /// What `--version` prints.
     static func versionText(_ version: String) -> String
-    /// The last line of the log, for an error that `run` has thrown.
+    /// Formats an error that `run` has thrown as the last line of the log.
     static func lastLine(_ error: String, at now: SimulatedInstant) -> String
 }
 
@@ -84,7 +84,7 @@ struct ComponentRunner<Kind: Component>: Program {
     }
 }
 
-/// One start of a component: its settings, and the files and ports that they name.
+/// One run of a component: its settings, and the files and ports that the settings name.
 struct ComponentStart: Sendable {
     let cluster: Cluster
     let process: Process
@@ -99,7 +99,7 @@ struct ComponentStart: Sendable {
         await write(Klog.line(severity, at: process.simulation.now, source, text))
     }
 
-    /// Reports the settings that are not simulated, in the log and at the prompt. Call it after the
+    /// Reports unsimulated settings both in the log and at the prompt. Call this method after the
     /// configuration file has been added to `settings`.
     ///
     /// - Throws: For a setting that is refused.
@@ -124,7 +124,7 @@ struct ComponentStart: Sendable {
         }
     }
 
-    /// The certificate and the key in the files that two flags name; nil without both flags.
+    /// Reads the certificate and key from the files that two flags name. Returns nil if neither flag is set.
     func identity(_ certificateFlag: String, _ keyFlag: String, context: String = "")
         throws(ClusterError) -> Identity?
     {
@@ -159,7 +159,7 @@ struct ComponentStart: Sendable {
         }
     }
 
-    /// A client with `config`, or else with the pod's service account.
+    /// Returns a client that uses `config`, or the pod's service account if `config` is nil.
     func client(_ config: KubectlConfig?) throws -> KubeClient {
         if let config {
             return try KubectlProgram.client(config, cluster, process, version: version)

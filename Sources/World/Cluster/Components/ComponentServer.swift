@@ -22,7 +22,7 @@ import Simulation
 /// Upstream: kubernetes cmd/kube-scheduler/app/server.go, cmd/kube-controller-manager/app/serve.go.
 struct ComponentServer: Sendable {
     private let start: ComponentStart
-    /// Nil for `--secure-port=0`.
+    /// The port's listener; nil with `--secure-port=0`.
     private let listener: Listener?
     /// The clients that ask the API server to authenticate and to authorize a caller.
     private let clients: (authentication: KubeClient?, authorization: KubeClient?)
@@ -34,7 +34,7 @@ struct ComponentServer: Sendable {
     /// Checks of the component, in the order in which they are shown.
     typealias Report = (endpoint: String, checks: [(name: String, isOK: Bool)])
 
-    /// Reads the flags about the port, and opens it.
+    /// Reads the flags that configure the port, and opens the port.
     init(_ start: ComponentStart, defaultPort: Int) throws {
         func client(_ flag: String, _ context: String) throws -> KubeClient? {
             let config = try start.settings.text(flag).map {

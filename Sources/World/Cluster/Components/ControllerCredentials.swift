@@ -3,8 +3,8 @@ import Client
 import Encoding
 import Simulation
 
-/// Requests of one controller under its own service account, as
-/// `kube-controller-manager --use-service-account-credentials` makes them.
+/// Sends one controller's requests as that controller's own service account, like
+/// `kube-controller-manager --use-service-account-credentials`.
 ///
 /// At the first request, the manager's own identity creates the account and requests a token. The
 /// token is renewed when it is about to expire or has been rejected.
@@ -19,7 +19,7 @@ final class ControllerCredentials: APITransport, Sendable {
         var renewal: SimulatedInstant
     }
 
-    /// `base` carries no identity of its own; `manager` may create accounts and tokens.
+    /// `base` is a transport without credentials. `manager` is a client that may create accounts and tokens.
     init(account: String, base: any APITransport, manager: KubeClient) {
         self.account = account
         self.base = base

@@ -124,7 +124,7 @@ struct ControllerManagerComponent: Component {
             })
     }
 
-    /// The pod CIDRs for nodes: the first blocks of `--cluster-cidr` outside the Service range.
+    /// The pod CIDRs for nodes. These are the first blocks of `--cluster-cidr` that do not overlap the Service range.
     private func podRanges() throws -> [String] {
         let text = settings.text("--cluster-cidr") ?? ""
         guard text.contains("/"), let block = IPv4Block(text) else {

@@ -9,8 +9,8 @@ import Settings
 import Simulation
 import Userland
 
-/// The program `etcd`. As the static pod of a control-plane node it serves `Cluster.store` or a member of a stacked
-/// etcd, and elsewhere a store of its own.
+/// The program `etcd`. In the static pod of a control-plane node, it serves `Cluster.store` or a
+/// member of a stacked etcd. Anywhere else, it serves a separate store.
 ///
 /// Upstream: etcd server/embed/config.go, etcd.go.
 struct EtcdComponent: Component {
@@ -22,7 +22,8 @@ struct EtcdComponent: Component {
     private var cluster: Cluster { start.cluster }
     private var settings: Settings { start.settings }
 
-    /// `ETCD_DATA_DIR` stands for `--data-dir`.
+    /// Returns the flags from the environment, followed by the arguments. For example, `ETCD_DATA_DIR` sets
+    /// `--data-dir`.
     static func words(of process: Process, in cluster: Cluster) -> [String] {
         table.settings.filter { $0.name != "version" }.compactMap { flag in
             let variable = "ETCD_" + flag.name.uppercased().replacing("-", with: "_")
@@ -146,7 +147,7 @@ struct EtcdComponent: Component {
         }
     }
 
-    /// How this member of a stacked etcd appears to the others.
+    /// The peer port that this member of a stacked etcd presents to the other members.
     private var peerPort: PeerTrust.Port? {
         guard let node = stackedNode else { return nil }
         return PeerTrust.Port(
@@ -197,7 +198,7 @@ struct EtcdComponent: Component {
 
     // MARK: - Data
 
-    /// Only a new data directory takes its members from the flags; an existing one has them stored.
+    /// Checks `--initial-cluster` for a new data directory. An existing directory already stores its members.
     private func checkMembers(_ name: String, isNew: Bool) throws {
         let own = settings.list("--initial-advertise-peer-urls") ?? ["http://localhost:2380"]
         guard let list = settings.text("--initial-cluster"), isNew else { return }
@@ -244,7 +245,7 @@ struct EtcdComponent: Component {
             joins: joins, on: node)
     }
 
-    /// A member with the data of `directory`.
+    /// Returns an etcd member that serves the data in `directory`.
     private func open(_ directory: EtcdDirectory) throws -> EtcdMember {
         let store = cluster.store
         do {
@@ -265,7 +266,7 @@ struct EtcdComponent: Component {
         }
     }
 
-    /// Saves the store's data in its current data directories, then loads `snapshot` into the store.
+    /// Saves the store's current data in its live data directories, then loads `snapshot` into the store.
     private func replaceStore(by snapshot: [UInt8]?) throws {
         if let snapshot { _ = try SnapshotStatus(of: snapshot) }
         let own = try cluster.store.snapshotFile()

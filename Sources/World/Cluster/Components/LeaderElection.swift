@@ -14,7 +14,7 @@ struct LeaderElection: Sendable {
     private let process: Process
     private let configuration: LeaderElector.Configuration
     private let elector: LeaderElector?
-    /// What is logged when leadership is lost, with its place in upstream's code.
+    /// The message that is logged when leadership is lost, and its source location in upstream's code.
     private let lossMessage: (source: String, text: String)
 
     init(
@@ -34,7 +34,7 @@ struct LeaderElection: Sendable {
             : nil
     }
 
-    /// Whether this process has reached the API server and waits for another leader's lease to end.
+    /// Whether this process has reached the API server and is waiting for another process's lease to end.
     var isWaiting: Bool { elector?.isFollower ?? false }
 
     var metrics: MetricFamily {

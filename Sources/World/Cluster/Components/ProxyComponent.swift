@@ -45,7 +45,7 @@ struct ProxyComponent: Component {
         ).run()
     }
 
-    /// Returns the fields that kube-proxy does not know.
+    /// Adds the configuration in `text` to `settings`. Returns the fields that kube-proxy does not know.
     private func add(_ text: String, to settings: inout Settings) throws -> [String] {
         do { return try settings.add(file: Manifest.documents(text).first ?? [:]) } catch {
             let why = (error as? SettingError)?.text ?? "\(error)"

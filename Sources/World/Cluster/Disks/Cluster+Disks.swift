@@ -5,7 +5,7 @@ import Simulation
 
 /// Saving a cluster to its data folder, and restoring it.
 extension Cluster {
-    /// Writes the changed files and images to the data folder; does nothing without one.
+    /// Writes the changed files and images to the data folder; does nothing if there is no data folder.
     ///
     /// Returns an error message if writing fails. The cluster also saves automatically whenever its
     /// simulation pauses. Call this to get the result, or after changing files from outside.

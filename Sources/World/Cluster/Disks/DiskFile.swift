@@ -39,7 +39,7 @@ final class DiskFile: Sendable {
     private static let name = "machines.db"
     /// The version of the data folder (docs/reference/releases.md).
     private static let version = 2
-    /// The letters `kdsk`.
+    /// The ASCII letters `kdsk`, read as a number.
     private static let applicationID = 1_801_745_259
 
     private let path: String
@@ -143,7 +143,7 @@ final class DiskFile: Sendable {
                 [.text(store), blob(name), .integer(Int64(part))])
         case .dropTree(let store, let path):
             try apply(.drop(store: store, name: path), to: connection)
-            // "0" is the character after "/".
+            // "0" follows "/" in ASCII, so it marks the end of the range of paths below `path`.
             let stem = path == "/" ? "" : path
             try connection.run(
                 "DELETE FROM record WHERE store = ? AND name > ? AND name < ?",
@@ -153,7 +153,7 @@ final class DiskFile: Sendable {
 
     func close() { database.close() }
 
-    /// SQLite itself does not notice a changed byte of a value.
+    /// Computes a row's checksum, because SQLite does not detect a corrupted value.
     private static func checksum(_ store: String, _ row: Row) -> Int64 {
         var hash = FNV1a64()
         hash.combine(number: UInt64(truncatingIfNeeded: row.part))

@@ -5,9 +5,9 @@ import Machine
 /// An image without its files, as a `DiskFile` stores it.
 struct ImageRecord: WireMessage {
     var reference: ImageReference
-    /// The built-in image that this image is, or is based on.
+    /// The built-in image that this image equals or is based on.
     var base: ImageReference?
-    /// Nil for a built-in image, because each release includes those.
+    /// The image's own data. Nil for a built-in image, because each release includes the built-in images.
     var own: Own?
 
     /// The data that only an image built by a user has.

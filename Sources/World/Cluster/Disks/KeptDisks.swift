@@ -3,15 +3,15 @@ import Docker
 import Machine
 import Simulation
 
-/// Keeps the machines' files, the images, `emptyDir` volumes and the containers' logs in a data folder; other
-/// volumes are files of machines.
+/// Saves the machines' files, the images, `emptyDir` volumes and container logs in a data folder.
+/// Other volumes are saved as part of the machines' files.
 ///
 /// ```
 ///   start:   what a fresh cluster lays out  +  the rows of machines.db  ──▶  the machines
 ///   later:   what has changed since the last save  ──▶  one commit
 /// ```
-/// Only the differences from a fresh cluster are stored, so a later release can update the
-/// programs. If `--nodes` leaves out a machine, its rows are kept for a later start.
+/// Only the differences from a fresh cluster are stored, so a later release can update the programs. If `--nodes`
+/// leaves out a machine, that machine's rows are kept for a later start.
 ///
 /// **Invariants**
 /// 1. A save is a consistent snapshot of the cluster: it runs between two jobs, as one commit.
@@ -21,7 +21,7 @@ import Simulation
 /// and the containers of `docker`; a real reboot keeps them.
 final class KeptDisks: Sendable {
     private struct State {
-        /// In the order of `machines`.
+        /// One overlay for each machine, in the order of `machines`.
         var overlays: [FileOverlay] = []
         var images: KeptImages?
         var logs: [KeptLogs] = []
@@ -131,7 +131,7 @@ final class KeptDisks: Sendable {
         state.value.onFailure = report
     }
 
-    /// A number that grows with each change of a file, an image or a log. O(machines).
+    /// A number that grows whenever a file, an image or a log changes. Computing it is O(machines).
     private var changeCount: Int {
         machines.reduce(registry.imageChangeCount) { count, node in
             count + node.files.changeCount + node.runtime.imageChangeCount

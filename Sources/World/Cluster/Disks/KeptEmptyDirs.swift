@@ -4,15 +4,15 @@ import Simulation
 
 /// Tracks changes to the `emptyDir` volumes of one node's pods, and stores them in `DiskFile` rows.
 ///
-/// Each pod has a store of its own, whose rows are like those of a machine's files. A volume with
-/// `medium: Memory` is not kept.
+/// Each pod has its own store. The rows have the same format as the rows for a machine's files. A volume with
+/// `medium: Memory` is not saved.
 struct KeptEmptyDirs: Sendable {
     private let prefix: String
     private let node: ClusterNode
     private let empty: FileSystem
     /// The stored files by pod UID. Nil after `restore` has copied them to the pods.
     private var waiting: [String: [(path: String, record: FileRecord)]]?
-    /// Keyed by the UID of each pod that may have rows.
+    /// The overlays by pod UID, for each pod that may have rows.
     private var overlays: [String: FileOverlay] = [:]
 
     /// - Throws: If the rows are damaged.

@@ -12,7 +12,7 @@ struct KeptImages {
     private struct StoreRows {
         /// The store's `imageChangeCount` at the last update.
         var changeCount: Int?
-        /// The digests of the images that this store has in a fresh cluster. They need no rows.
+        /// The digests of this store's preloaded images, which a fresh cluster already has. Those images need no rows.
         var preloaded: [ImageReference: String] = [:]
         /// Each row's value and layer, by the image's name.
         var rows: [String: (value: [UInt8], layer: Int?)] = [:]
@@ -23,7 +23,7 @@ struct KeptImages {
 
     private let registry: ImageRegistry
     private let simulation: Simulation
-    /// Includes the machines that are absent in this run, so that their layers are not deleted.
+    /// The rows of each image store. Machines absent in this run are included, so that their layers are not deleted.
     private var stores: [String: StoreRows] = [:]
     /// The files of the layers that this run has restored or stored.
     private var layers: [Int: FileSystem] = [:]
@@ -43,10 +43,10 @@ struct KeptImages {
         }
     }
 
-    /// Whether an image of `owner` is stored.
+    /// Whether any image that belongs to `owner` is stored.
     func hasImages(of owner: String) -> Bool { stores[owner]?.rows.isEmpty == false }
 
-    /// Adds the stored images of `owner` to its fresh `store`.
+    /// Adds the images that were saved for `owner` to `store`, which is that owner's image store in a fresh cluster.
     mutating func restore(
         _ store: any ImageStore, of owner: String, from rows: [String: [DiskFile.Row]]
     ) throws {
@@ -60,7 +60,7 @@ struct KeptImages {
         stores[owner]?.changeCount = store.imageChangeCount
     }
 
-    /// Nil for a built-in image that this release does not have.
+    /// Returns nil for a built-in image that this release does not include.
     private mutating func image(
         _ record: ImageRecord, _ rows: [String: [DiskFile.Row]]
     ) throws -> Image? {

@@ -2,8 +2,8 @@ import ContainerRuntime
 
 /// Tracks the logs of one node's containers, and stores them in `DiskFile` rows.
 ///
-/// A row has the container's id as its name, and holds the lines that were new at one save. The row's
-/// `part` is the number of its first entry. A save therefore writes only the added lines.
+/// Each row is named after the container's ID, and holds the lines added since the previous save.
+/// The row's `part` is the number of its first entry. A save therefore writes only the new lines.
 struct KeptLogs: Sendable {
     private let store: String
     private let runtime: NodeRuntime

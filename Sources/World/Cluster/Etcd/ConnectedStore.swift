@@ -2,8 +2,8 @@ import Etcd
 import PodNetwork
 import Simulation
 
-/// An API server's connection to one etcd. While a packet rule or a partition blocks it, requests
-/// and events wait.
+/// An API server's connection to one etcd. While a packet rule or a partition blocks the
+/// connection, requests and events wait.
 struct ConnectedStore: KeyValueStore {
     let base: any KeyValueStore
     let route: SimulatedNetwork.Route

@@ -62,15 +62,15 @@ struct EtcdDirectory {
         try files.put(path + Self.log, list, mode: 0o600)
     }
 
-    /// The members that the snapshot was restored with, or `[own]` if they do not include `own`.
-    /// Nil if the directory has no snapshot.
+    /// Returns the members that the snapshot was restored with. If `own` is not among those members, returns `[own]`.
+    /// Returns nil if the directory has no snapshot.
     func restoredMembers(like own: EtcdConfiguration) -> [EtcdConfiguration]? {
         guard hasSnapshot else { return nil }
         let members = own.members(in: files.text(path + Self.log) ?? "")
         return members.contains { $0.memberID == own.memberID } ? members : [own]
     }
 
-    /// The live directories of a machine, wherever they have been moved.
+    /// Returns the live data directories on a machine, including directories that have been moved.
     static func live(in files: FileSystem) -> [EtcdDirectory] {
         var found = [EtcdDirectory]()
         var waiting = [""]
@@ -86,7 +86,7 @@ struct EtcdDirectory {
 }
 
 extension EtcdConfiguration {
-    /// Parses a value of `--initial-cluster` into members of the same cluster as this member.
+    /// Parses a value of `--initial-cluster`. The resulting members belong to this member's cluster.
     func members(in list: String) -> [EtcdConfiguration] {
         list.parts(between: ",").compactMap { $0.splitOnce("=") }.map { name, url in
             EtcdConfiguration(

@@ -6,12 +6,12 @@ import PKI
 import PodNetwork
 import Simulation
 
-/// What a client port of etcd offers: clients in the cluster call the service, without gRPC.
+/// The interface of an etcd client port. Clients in the cluster call the service directly, without gRPC.
 struct EtcdPort: Sendable {
     var service: any EtcdService
     /// The service that an API server uses. For a member of a group, this is the whole group.
     var clusterService: any EtcdService
-    /// Nil for a port without TLS.
+    /// The port's certificates; nil if the port does not use TLS.
     var tls: EtcdTLS?
     /// Identifies the data. It changes if etcd restarts with different data.
     var dataNumber = 0
@@ -41,7 +41,7 @@ struct EtcdTLS: Sendable {
     }
 }
 
-/// Connects etcdctl or an API server to an etcd, with both sides of mutual TLS.
+/// Connects etcdctl or an API server to an etcd, and performs both the client's and the server's TLS checks.
 struct EtcdDialer: Sendable {
     let cluster: Cluster
     let process: Process
@@ -49,7 +49,7 @@ struct EtcdDialer: Sendable {
     /// The DER CAs that the client trusts; nil if it accepts any server certificate.
     var authorities: [[UInt8]]? = []
 
-    /// How gRPC begins its message about a connection that could not be opened.
+    /// Returns the prefix of gRPC's error message for a connection that could not be opened.
     static func dialing(_ hostAndPort: String) -> String {
         "transport: Error while dialing: dial tcp \(hostAndPort): "
     }

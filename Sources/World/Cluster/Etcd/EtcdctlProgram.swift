@@ -6,7 +6,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// etcdctl as a program of the master or of a container.
+/// The etcdctl program, which runs on the master or in a container.
 ///
 /// Differs: an older etcdctl release only reports its own version number; its commands and texts
 /// are those of 3.6.
@@ -19,8 +19,8 @@ package struct EtcdctlProgram: Program {
         self.version = version
     }
 
-    /// The variables that the master's `.bashrc` exports. kubeadm does not set them, so a flag
-    /// overrides these values.
+    /// The variables that the master's `.bashrc` exports. A flag overrides these variables, because
+    /// they would not be set on a real kubeadm host.
     package static func presets(_ topology: Topology) -> [(name: String, value: String)] {
         [
             ("ETCDCTL_ENDPOINTS", topology.etcdClientURLs.joined(separator: ",")),
@@ -52,7 +52,7 @@ package struct EtcdctlProgram: Program {
         dialer.authorities = takesAny ? nil : try pem(endpoint.cacert, process)
         dialer.chain = try pem(endpoint.cert, process)
         if let remote = ServerAddress(endpoint.hostAndPort)?.endpoint(in: process.files) {
-            // The real client dials all endpoints in parallel, so a silent one must not delay the rest.
+            // The real client dials all endpoints in parallel, so an unresponsive endpoint must not delay the others.
             if Self.isSilent(remote, for: process) {
                 throw .unreachable(EtcdDialer.dialing(endpoint.hostAndPort) + "i/o timeout")
             }
@@ -72,7 +72,7 @@ package struct EtcdctlProgram: Program {
         return false
     }
 
-    /// The endpoint's scheme decides. Without a scheme, TLS is used if TLS files are given.
+    /// Whether to use TLS. The endpoint's scheme decides. Without a scheme, TLS is used if TLS files are given.
     ///
     /// Upstream: etcd client/v3/internal/endpoint/endpoint.go `translateEndpoint`.
     private static func usesTLS(_ endpoint: EtcdEndpoint) -> Bool {
@@ -97,7 +97,7 @@ package struct EtcdctlProgram: Program {
     }
 }
 
-/// etcdutl as a program of the master or of a container.
+/// The etcdutl program, which runs on the master or in a container.
 package struct EtcdutlProgram: Program {
     private let isStacked: Bool
 
@@ -143,7 +143,7 @@ extension ProcessMachine: EtcdutlCommand.Directories {
     }
 }
 
-/// The machine of a process, as etcdctl uses it.
+/// Gives etcdctl access to the machine on which a process runs.
 private struct ProcessMachine: EtcdctlMachine {
     let process: Process
 

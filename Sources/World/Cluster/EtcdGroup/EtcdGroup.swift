@@ -4,7 +4,7 @@ import Kubeadm
 import PodNetwork
 import Simulation
 
-/// An etcd of several members, which agree by Raft.
+/// An etcd cluster of several members that reach consensus with Raft.
 ///
 /// ```
 ///   API server ──EtcdBalancer──▶ etcd1:2379 ◀──:2380──▶ etcd2 ◀──:2380──▶ etcd3
@@ -26,20 +26,20 @@ package final class EtcdGroup: Sendable {
         var lineage = 0
     }
 
-    /// An event of a member: a change that it reports about the group, or the exit of its process.
+    /// An event from a member. The member has either reported a change in the group, or its process has exited.
     package enum Event: Sendable {
         case news(MemberNews)
         case death
     }
 
     private struct State {
-        /// Sorted by address.
+        /// The members and their machines, sorted by address.
         var seats: [Seat] = []
         var listeners: [String: [Listener]] = [:]
         var observer: (@Sendable (_ member: String, Event) -> Void)?
     }
     let network: SimulatedNetwork
-    /// Whether its members are pods.
+    /// Whether the group's members run in pods.
     package let isStacked: Bool
     private let state: Confined<State>
     let wires: PeerNetworkTransport
@@ -93,7 +93,7 @@ package final class EtcdGroup: Sendable {
         wires.remove(from: name)
     }
 
-    /// Tells the observer of an event of the member on the machine `name`.
+    /// Reports an event of the member on the machine `name` to the observer.
     func report(_ event: Event, of name: String) {
         if case .death = event { wires.note(.crash(name)) }
         state.value.observer?(name, event)
@@ -105,10 +105,10 @@ package final class EtcdGroup: Sendable {
     /// Stops all members and unlocks their directories, as when the program exits.
     package func close() { for seat in seats { seat.member.close() } }
 
-    /// Order: `etcd1`, `etcd2` and so on.
+    /// The members' names, in the order `etcd1`, `etcd2` and so on.
     package var names: [String] { seats.map(\.host.name) }
 
-    /// In the order of `names`.
+    /// The members, in the order of `names`.
     var members: [EtcdMember] { seats.map(\.member) }
 
     /// Sets `observer` to be called for every later event of a member.

@@ -18,7 +18,7 @@ final class PeerNetworkTransport: PeerTransport {
         var lineage: Int
     }
     private let network: SimulatedNetwork
-    /// By the members' ids.
+    /// The peers, by member ID.
     private let peers: Confined<[UInt64: Peer]>
     let record: Confined<RaftRecord>
     let trust: PeerTrust
@@ -30,7 +30,7 @@ final class PeerNetworkTransport: PeerTransport {
         trust = PeerTrust(network.simulation)
     }
 
-    /// `member` takes the place of any other on `machine`.
+    /// Adds `member`, replacing any other member on `machine`.
     func add(_ member: EtcdMember, on machine: NetworkNamespace, lineage: Int = 0) {
         remove(from: machine.name)
         peers.value[member.configuration.memberID] = Peer(

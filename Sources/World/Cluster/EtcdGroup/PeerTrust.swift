@@ -4,8 +4,8 @@ import Simulation
 
 /// Decides whether two members of a stacked etcd accept each other's peer certificates.
 ///
-/// A connection outlasts the certificates with which it was opened, so two members are checked only until they have
-/// connected, and again when one of them restarts.
+/// An open connection is not affected when its certificates change or expire. Two members are therefore not checked
+/// again after they have connected, until one of them restarts.
 final class PeerTrust: Sendable {
     /// The peer port of a running member.
     struct Port: Sendable {
@@ -17,7 +17,7 @@ final class PeerTrust: Sendable {
     }
 
     private struct State {
-        /// By the members' IDs.
+        /// The peer ports, by member ID.
         var ports: [UInt64: Port] = [:]
         var connected: Set<Pair> = []
         var logged: Set<Pair> = []

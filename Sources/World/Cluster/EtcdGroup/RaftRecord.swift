@@ -10,7 +10,7 @@ package struct RaftRecord: Sendable {
     package struct Message: Hashable, Sendable {
         package let sender: String
         package let receiver: String
-        /// For `.entries`, routine entries (`isRoutine`) are left out.
+        /// The message's purpose. For `.entries`, routine entries (`isRoutine`) are left out.
         package let purpose: PeerMessage.Purpose
         package let term: UInt64
         package let hasArrived: Bool
@@ -29,7 +29,7 @@ package struct RaftRecord: Sendable {
 
     /// The members at one instant.
     package struct State: Sendable {
-        /// By name. A member that is down is missing.
+        /// The running members, by name.
         package let members: [String: MemberDetails]
         /// For each sender, the members that its packets do not reach.
         let cuts: [String: [String]]
@@ -42,7 +42,7 @@ package struct RaftRecord: Sendable {
 
     /// An event, and the state right after it.
     package struct Entry: Sendable {
-        /// Numbers grow in the order in which entries are added.
+        /// The entry's sequence number, which increases with each added entry.
         package let number: Int
         /// `History` entries with a lower ID happened before this event.
         package let historyMark: Int
@@ -52,14 +52,14 @@ package struct RaftRecord: Sendable {
 
     private static let entriesMax = 1200
 
-    /// Order: oldest first.
+    /// The entries, oldest first.
     package private(set) var entries: [Entry] = []
     /// The messages since the last fault.
     private var known: Set<Message> = []
-    /// For each member, the index of the last recorded entry that it has received but not confirmed.
+    /// For each member, the index of the last recorded log entry that it received. Removed when the member confirms it.
     private var unconfirmed: [String: UInt64] = [:]
 
-    /// The message as it is to be recorded; nil if it is routine or a repetition.
+    /// Returns the message in the form to record, or nil if the message is routine or a repetition.
     mutating func news(
         _ message: PeerMessage, from sender: String, to receiver: String, hasArrived: Bool,
         overwritten: [LogLine]
@@ -112,7 +112,7 @@ extension LogLine {
         "compact_rev_key",
     ]
 
-    /// Whether the entry writes no key, or a key that the cluster itself updates constantly.
+    /// Whether the entry writes no key at all, or writes a key that the cluster itself updates constantly.
     package var isRoutine: Bool {
         key.map { key in Self.routineKeys.contains(where: key.hasPrefix) } ?? true
     }

@@ -4,7 +4,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// Finds the Raft member that an etcd pod of a control-plane node runs, from its data directory and its flags.
+/// Determines which Raft member a control-plane node's etcd pod runs, based on the pod's data directory and flags.
 ///
 /// ```
 ///   the directory names a disk              the member that has run on it, whatever the flags say
@@ -92,7 +92,7 @@ final class StackedEtcd: Sendable {
         group.report(.death, of: seat.host.name)
     }
 
-    /// Whether the member of `disk` was removed, according to itself or to a reachable member.
+    /// Whether the member that uses `disk`, or any peer that it can reach, knows that the member has been removed.
     func isRemoved(_ disk: Int) -> Bool {
         let own = state.value.disks[disk]
         return reached(from: own.network).contains {
@@ -153,7 +153,7 @@ final class StackedEtcd: Sendable {
         else {
             throw ClusterError("error validating peerURLs: member count is unequal")
         }
-        // This member has run before and lost its data, but the leader assumes that it has its log.
+        // This member has run before and lost its data, but the leader assumes that the member still has its log.
         guard entry.name.isEmpty else {
             throw ComponentExit(
                 line:

@@ -56,7 +56,7 @@ package final class ClusterNode: Sendable {
             hardware: machine.hardware)
         configuration.processes = machine.processes
         if topology.isBare {
-            // 1.7 is the last containerd series that does not report its cgroup driver to the kubelet.
+            // containerd 1.7 is the last series that does not report its cgroup driver to the kubelet.
             configuration.version = "1.7.28"
             machine.network.isForwarding = { [kernel = HostKernel(machine.files)] in
                 TypedWork.apart { kernel.value(of: HostKernel.forwarding) == "1" }
@@ -93,7 +93,7 @@ package final class ClusterNode: Sendable {
         set { state.value.kubeletCgroupDriver = newValue }
     }
 
-    /// Why a client of the runtime gets no answer at `endpoint`; nil if it does.
+    /// Why a client gets no answer from the runtime at `endpoint`; nil if the runtime answers.
     package func runtimeProblem(at endpoint: String) -> String? {
         let socket = String(endpoint.trimmingPrefix("unix://"))
         guard socket.trimmingPrefix("/var") == NodeRuntime.socket else {
@@ -117,7 +117,7 @@ package final class ClusterNode: Sendable {
         }
     }
 
-    /// Whether this machine has the API server's manifest, which marks a control-plane node for kubeadm.
+    /// Whether this machine has the API server's manifest, by which kubeadm recognizes a control-plane node.
     package var hostsControlPlane: Bool {
         TypedWork.apart { files.exists(ControlPlanePods.directory + "/kube-apiserver.yaml") }
     }
@@ -136,10 +136,10 @@ package final class ClusterNode: Sendable {
         return engine
     }
 
-    /// Nil until `docker` has run.
+    /// The Docker engine; nil until `docker` has run.
     var startedDocker: DockerEngine? { state.value.docker }
 
-    /// Whether `docker` has the image on this machine; the kubelet cannot use it from there.
+    /// Whether Docker's store on this machine has the image. The kubelet cannot use images from that store.
     package func hasDockerImage(_ name: String) -> Bool {
         state.value.docker?.hasImage(name) ?? false
     }

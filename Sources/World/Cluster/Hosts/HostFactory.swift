@@ -40,7 +40,7 @@ struct HostFactory {
         return programs
     }
 
-    /// The programs of the packages kubelet and kubeadm of one version.
+    /// Returns the programs in the kubelet and kubeadm packages for `version`.
     private static func packages(_ version: KubernetesVersion) -> [(String, HostProgram.Maker)] {
         [
             ("kubelet", { KubeletProgram(cluster: $0, node: $1, version: "\(version)") }),
@@ -120,7 +120,7 @@ struct HostFactory {
         let chain = try cluster.pki.ownAuthority.issue(
             commonName: "calico-cni", for: .client, lifetime: PKI.Defaults.authorityLifetime
         ).chain
-        // The real plugin has a token of this service account, which is invalid once the account is deleted.
+        // The real plugin uses a token of this service account. The token becomes invalid when the account is deleted.
         let isAuthorized: @Sendable () -> Bool = { [cluster] in
             guard let registry = cluster.apiServer?.registry else { return true }
             return registry.cached(

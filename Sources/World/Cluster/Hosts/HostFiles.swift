@@ -10,7 +10,7 @@ import Userland
 struct HostFiles {
     private let topology: Topology
     private let pki: ClusterPKI
-    /// PEM of the authority that hosts trust besides the cluster's.
+    /// The PEM certificate of the CA that hosts trust in addition to the cluster's CA.
     private let publicAuthority: String
     private let configuration: KubeadmConfiguration
     private let simulation: Simulation
@@ -83,7 +83,7 @@ struct HostFiles {
             authority: Array(authority.utf8), in: files)
     }
 
-    /// Gives the load balancer's machine HAProxy, and what an administrator needs for kubectl and etcdctl.
+    /// Installs HAProxy on the load balancer's machine, plus an administrator's files for kubectl and etcdctl.
     func writeBalancer(_ node: Topology.Node, to files: FileSystem) throws {
         try HostPackage.haproxy.install(in: files)
         let servers = topology.controlPlanes.map {
@@ -128,7 +128,7 @@ struct HostFiles {
         try files.put("/etc/os-release", release)
         try files.put("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n")
         try files.put("/etc/group", "root:x:0:\n")
-        // Gives a bash that is not a login shell the same prompt and aliases.
+        // Give non-login bash shells the same prompt and aliases as login shells.
         try files.put("/etc/bashrc", "if [ -f /etc/profile ]; then . /etc/profile; fi\n")
         try files.put(PublicAuthority.hostBundle, publicAuthority)
         for directory in [
@@ -163,7 +163,7 @@ struct HostFiles {
         if let tokens = topology.tokenFile {
             try files.put(ControlPlanePods.tokenFile, tokens, mode: 0o600)
         }
-        // If the kubelet created these later, a data folder would record the machine as changed.
+        // Create these now. If the kubelet created them later, a data folder would record the machine as changed.
         for path in ControlPlanePods.hostDirectories {
             try files.makeDirectory(path, withParents: true)
         }

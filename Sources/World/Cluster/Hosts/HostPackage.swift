@@ -48,7 +48,7 @@ enum HostPackage: String {
     }
 }
 
-/// What a package manager runs after it has installed the program of a package.
+/// The program that a package manager runs after it has installed a package's executable.
 struct PackageSetUpProgram: Applet {
     static let usage = "PACKAGE"
 

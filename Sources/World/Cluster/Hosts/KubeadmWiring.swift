@@ -67,7 +67,7 @@ extension Topology: ClusterLayout {
 extension ClusterPKI: ReadyKeys {}
 
 extension KubeadmConfiguration {
-    /// The configuration with which the first control-plane node of a ready cluster was set up.
+    /// Creates the configuration that was used to set up a preinstalled cluster's first control-plane node.
     init(_ topology: Topology) {
         var cluster = Document.cluster.defaults
         cluster["kubernetesVersion"] = .string(topology.kubernetesVersion)
@@ -84,7 +84,7 @@ extension KubeadmConfiguration {
         if topology.profile?.taintsControlPlane == false { taints = [] }
     }
 
-    /// The same configuration for another node.
+    /// Returns this configuration, adapted to `node`.
     func on(_ node: Topology.Node) -> KubeadmConfiguration {
         var other = self
         other.name = node.name

@@ -9,7 +9,7 @@ import PKI
 import Settings
 import Simulation
 
-/// Gives a kubelet its client: from `--kubeconfig`, or after a TLS bootstrap if that is not usable.
+/// Creates a kubelet's client from `--kubeconfig`, or through a TLS bootstrap if that file is not usable.
 ///
 /// ```
 ///   bootstrap token ─▶ CertificateSigningRequest ─▶ approved, signed ─▶ certificate ─▶ kubelet.conf

@@ -105,7 +105,7 @@ struct KubeletProgram: Program {
             "failed to run Kubelet: invalid cgroup driver \(GoText.quoted(name))")
     }
 
-    /// With two cgroup drivers on one machine, systemd now and then removes the cgroups of running pods.
+    /// Simulates a machine with two cgroup drivers, where systemd occasionally removes the cgroups of running pods.
     ///
     /// Differs: on a node with two cgroup drivers, all pods are stopped together, at a fixed interval, whichever side has `cgroupfs`.
     private func simulateCgroupConflict() async {
@@ -116,7 +116,7 @@ struct KubeletProgram: Program {
         }
     }
 
-    /// The port also keeps a second kubelet from starting on the host.
+    /// Opens the health check port, which also keeps a second kubelet from starting on the host.
     private func listenForHealthChecks(_ process: Process) throws(KubeletStartError) -> Listener {
         do { return try process.listen(ComponentPorts.kubeletHealth, on: .loopback) } catch {
             throw KubeletStartError(

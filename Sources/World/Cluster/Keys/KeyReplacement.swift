@@ -6,24 +6,24 @@ import Machine
 import PKI
 import Simulation
 
-/// Replaces the keys derived from the seed with keys derived from the cluster's secret, in the
-/// files and objects of a stored cluster.
+/// Replaces a stored cluster's seed-derived keys with keys derived from the cluster's secret, both
+/// in files and in API objects.
 ///
-/// A cluster writes its own certificates at each start, but not into files that a user or kubeadm has
-/// changed, such as `~/.kube/config` after `kubectl config set-context`. Such files and a few objects still
-/// hold certificates from the CAs that were derived from the seed, and the cluster no longer trusts those.
+/// A cluster rewrites its certificates at each start, except in files that a user or kubeadm has
+/// changed, such as `~/.kube/config` after `kubectl config set-context`. Such files and a few
+/// objects still hold certificates from the seed-derived CAs, which the cluster no longer trusts.
 ///
 /// - Invariant: The replacement is idempotent. It runs at each start, which also completes a
 ///   replacement that a crash has interrupted.
 struct KeyReplacement: Sendable {
     private typealias Authorities = (seeded: CertificateAuthority, current: CertificateAuthority)
 
-    /// PEM blocks, and the blocks that take their places.
+    /// Pairs of an old PEM block and its replacement.
     private typealias Substitutions = [(old: String, new: String)]
 
-    /// Unit: bytes. A larger file is neither a kubeconfig nor a certificate.
+    /// A file with more bytes than this is assumed to be neither a kubeconfig nor a certificate.
     private static let largestFile = 256 << 10
-    /// How PEM text begins, and how its base64 in a kubeconfig begins.
+    /// The prefix of PEM text, both plain and base64-encoded as in a kubeconfig.
     private static let markers = ["-----BEGIN ", "LS0tLS1CRUdJTi"]
 
     private let authorities: [Authorities]
@@ -57,7 +57,7 @@ struct KeyReplacement: Sendable {
 
     // MARK: - Files
 
-    /// Rewrites each restored file of a machine that holds a key or certificate derived from the seed.
+    /// Rewrites each restored file of a machine if the file holds a seed-derived key or certificate.
     ///
     /// A certificate is reissued with a new key if its current key is on the same machine.
     func apply(to files: FileSystem, restored: [(path: String, record: FileRecord)]) throws {
@@ -137,7 +137,8 @@ struct KeyReplacement: Sendable {
         }
     }
 
-    /// Sets entries of `object`'s data. A controller may have changed or deleted the object since it was read.
+    /// Sets entries of `object`'s data. A controller may have changed or deleted the object since it was read, so
+    /// this sends a patch, and ignores a missing object.
     private func patch<Kind: APIObject>(
         _ object: Kind, data: [String: String], _ client: KubeClient
     ) async throws(Status) {
@@ -152,7 +153,7 @@ struct KeyReplacement: Sendable {
 
     // MARK: - Text
 
-    /// The PEM texts that `text` holds in base64, as a kubeconfig does.
+    /// Finds and decodes the base64-encoded PEM blocks in `text`. A kubeconfig contains such blocks.
     private static func encodedParts(of text: String) -> [(encoded: String, pem: String)] {
         text.matches(of: /LS0tLS1CRUdJTi[A-Za-z0-9+\/=]+/).compactMap { match in
             let encoded = String(match.output)

@@ -2,7 +2,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// The download sites for etcd releases: GitHub, and the object store that it redirects to.
+/// The download sites for etcd releases: GitHub, and the object store to which GitHub redirects.
 enum EtcdDownloads {
     private static let page = "github.com"
     private static let store = "objects.githubusercontent.com"

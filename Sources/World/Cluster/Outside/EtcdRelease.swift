@@ -7,19 +7,19 @@ import Simulation
 /// is one line that names it (`Executable`). Its texts are our own. The archive of another release from 3.4 to 3.6 has the
 /// programs of 3.5.2, or for 3.6 those of 3.6.8.
 package struct EtcdRelease: Sendable {
-    /// For example `3.5.2`.
+    /// The release's version, such as `3.5.2`.
     let version: String
     /// The version of the programs in the archive, which may differ from `version`.
     let delivered: String
-    /// For example `linux-amd64`.
+    /// The release's platform, such as `linux-amd64`.
     let platform: String
     private let released: SimulatedInstant
 
-    /// The available releases and their dates. Unit: seconds since 1970.
+    /// The available releases, and their dates in seconds since 1970.
     private static let releases: [String: Int64] = [
         "3.5.2": 1_643_733_876, "3.6.8": 1_770_910_200,
     ]
-    /// Sorted.
+    /// The available versions, sorted.
     package static var versions: [String] { releases.keys.sorted() }
     private static let platforms = ["linux-amd64", "linux-arm64"]
     /// The platform of the simulated machines.

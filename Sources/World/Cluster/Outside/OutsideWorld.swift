@@ -25,7 +25,7 @@ final class OutsideWorld: Sendable {
         var name: String
         var aliases: [String] = []
         var address: IPv4Address
-        /// The one-way latency, in addition to that of the local network. Unit: simulated time.
+        /// The one-way latency in simulated time, in addition to the latency of the local network.
         var distance: Duration
         var answer: @Sendable (HTTPRequest) -> HTTPResponse
     }
@@ -103,7 +103,7 @@ final class OutsideWorld: Sendable {
         } catch { throw ClusterError("the outside world cannot start: \(error.text)") }
     }
 
-    /// A real file replaces a stand-in or a 404, but not a file that Kubarium simulates.
+    /// A real file is served in preference to a stand-in or a 404, but never replaces a file that Kubarium simulates.
     private func answer(_ request: HTTPRequest, at site: Site, for work: TypedWork?) -> HTTPResponse
     {
         let gaps = simulation.gaps
@@ -112,7 +112,7 @@ final class OutsideWorld: Sendable {
             redirected.value.insert(request.target)
             return Self.redirect(to: "https://kubernetes.io" + request.target)
         }
-        // Mirrors, saved sessions and messages name the file by the address before the redirect.
+        // Use the pre-redirect address, which identifies the file in mirrors, saved sessions and messages.
         if asked == "kubernetes.io", redirected.value.remove(request.target) != nil {
             asked = "k8s.io"
         }
@@ -167,7 +167,7 @@ final class OutsideWorld: Sendable {
 
     // MARK: - Names
 
-    /// Whether the real Internet may have `name`. The names that RFC 2606 keeps for examples do not count.
+    /// Whether `name` may exist on the real Internet. False for the example names that RFC 2606 reserves.
     private static func isPublic(_ name: String) -> Bool {
         let labels = name.split(separator: ".").suffix(2)
         return labels.count == 2 && labels.first != "example"

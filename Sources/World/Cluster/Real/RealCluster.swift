@@ -9,7 +9,7 @@ package struct RealCluster: Sendable {
     /// The server's `gitVersion`.
     package let version: String
     let wallClock: @Sendable () -> SimulatedInstant
-    /// Creates a transport to the server. The transport adds the credentials; the session never has them.
+    /// Creates a transport to the server. The transport adds the credentials, so the session never sees them.
     let connect: @Sendable (Simulation) -> any APITransport
 
     package init(

@@ -13,10 +13,10 @@ package final class RealLink: APITransport {
     private let transport: any APITransport
     private let loss: Confined<String?>
 
-    /// The name under which effects record the real cluster's `default` namespace.
+    /// The name that stands for the real cluster's `default` namespace in recorded effects.
     package static let realDefault = "(default)"
 
-    /// How often a server that has not answered is asked again.
+    /// The interval between retries while the server does not respond.
     private static let probePeriod = Duration.seconds(2)
 
     init(_ cluster: RealCluster, _ simulation: Simulation) {
@@ -29,7 +29,7 @@ package final class RealLink: APITransport {
     /// Why the server has not answered the last request; nil if it has.
     package var lostBecause: String? { loss.value }
 
-    /// Maps a namespace that a lab names to the namespace in the real cluster.
+    /// Converts a namespace name from a lab to the corresponding namespace in the real cluster.
     package func namespace(for namespace: String) -> String {
         namespace == "default" ? cluster.namespace : namespace
     }

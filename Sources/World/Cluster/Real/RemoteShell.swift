@@ -2,14 +2,14 @@ import API
 import Encoding
 import Simulation
 
-/// Connects a shell with a tty in a real container to a session's line-based terminal.
+/// Connects a session's line-based terminal to a shell that runs on a tty in a real container.
 ///
 /// The unfinished last line of the output is treated as the prompt. The container's echo of a typed
 /// line is dropped, since the terminal has shown the line already.
 struct RemoteShell {
     private enum Event: Sendable {
         case output([UInt8])
-        /// What to send, and the line that will be echoed.
+        /// The bytes to send, and the line that the container will echo.
         case typed([UInt8], echo: String?)
     }
 
@@ -26,13 +26,13 @@ struct RemoteShell {
     private static let promptPause = Duration.milliseconds(100)
     /// How long the output must pause after any other text before a line is read.
     private static let programPause = Duration.seconds(2)
-    /// Unit: bytes. A longer unfinished line is not treated as a prompt.
+    /// An unfinished line with more bytes than this is not treated as a prompt.
     private static let longestPrompt = 4096
     private static let interrupt: UInt8 = 3
     private static let endOfFile: UInt8 = 4
     private static let suspend: UInt8 = 26
 
-    /// `command`, with its tty joined to `terminal` when it starts.
+    /// Returns `command`, modified to connect its tty to `terminal` when it starts.
     static func joining(
         _ command: RemoteCommandRequest, to terminal: any Terminal, _ simulation: Simulation
     ) -> RemoteCommandRequest {

@@ -19,7 +19,7 @@ package struct ClusterReader: Sendable {
 
     // MARK: - Objects
 
-    /// The resource of each kind. A search in the catalog would cost more than reading an object.
+    /// The resource of each kind. It is cached because searching the catalog takes longer than reading an object.
     private static let resources: [Item.Kind: APIResource] = Item.Kind.allCases.reduce(into: [:]) {
         $0[$1] = resource(ofKind: $1.rawValue)
     }
@@ -28,7 +28,7 @@ package struct ClusterReader: Sendable {
         ResourceCatalog.shared.resource(called: kind.lowercased())
     }
 
-    /// All objects of `kind`; with a `namespace`, only those in it. Order: by namespace and name.
+    /// Returns all objects of `kind`, sorted by namespace and name. An empty `namespace` means all namespaces.
     package func items(_ kind: Item.Kind, in namespace: String = "") -> [Item] {
         Self.resources[kind].map { items($0, in: namespace) } ?? []
     }
@@ -42,7 +42,7 @@ package struct ClusterReader: Sendable {
         Self.resources[kind].flatMap { item($0, name, in: namespace) }
     }
 
-    /// A custom resource is taken from its last write.
+    /// Returns the object for `subject`. A custom resource is read from its last recorded write.
     package func item(_ subject: History.Subject) -> Item? {
         guard let resource = Self.resource(ofKind: subject.kind) else {
             let last = history.entries.last { $0.write?.subject == subject }?.write
@@ -62,7 +62,7 @@ package struct ClusterReader: Sendable {
         items(kind, in: owner.namespace).filter { $0.isOwned(by: owner) }
     }
 
-    /// The pods that a Service selects, without those that have ended or are being deleted.
+    /// The pods that a Service selects, excluding pods that have ended or are being deleted.
     package func pods(behind service: Item) -> [Item] {
         let selector = service.selector
         if selector.isEmpty { return [] }
@@ -104,7 +104,7 @@ package struct ClusterReader: Sendable {
 
     // MARK: - Containers
 
-    /// The first process of the container `name` of `pod`, if that runs.
+    /// Returns the first process of the container `name` in `pod`, if that container is running.
     package func process(of name: String, in pod: Item) -> Process? {
         guard let runtime = cluster.node(pod.spec.text("nodeName"))?.runtime,
             let container = containers(of: pod).last(where: {
@@ -120,7 +120,7 @@ package struct ClusterReader: Sendable {
         return cluster.node(pod.spec.text("nodeName"))?.runtime.containers(ofPod: uid) ?? []
     }
 
-    /// What the newest run of each of a pod's containers has written; empty for any other object.
+    /// Returns the log of each container's newest run. Empty if the item is not a pod.
     package func logs(of pod: Item) -> String {
         guard pod.kind == .pod, let runtime = cluster.node(pod.spec.text("nodeName"))?.runtime
         else { return "" }
@@ -130,7 +130,7 @@ package struct ClusterReader: Sendable {
         }.joined()
     }
 
-    /// What the newest container called `name` on `node` has written, even while no API server runs.
+    /// Returns the log of the newest container called `name` on `node`. This works even if no API server is running.
     package func log(of name: String, on node: ClusterNode) -> String {
         log(of: node.runtime.containers(ofPod: nil).filter { $0.name == name }, node.runtime)
     }

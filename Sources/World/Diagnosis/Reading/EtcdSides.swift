@@ -2,7 +2,7 @@ package import Cluster
 import Etcd
 import PodNetwork
 
-/// The groups of etcd members that reach each other, and how many of them a write needs.
+/// The groups of etcd members that can reach each other, and the number of members needed to commit a write.
 package struct EtcdSides: Sendable {
     /// The members that belong to the cluster, running or not.
     package let voters: [String]
@@ -12,7 +12,7 @@ package struct EtcdSides: Sendable {
     /// Whether the members are pods of the control-plane nodes.
     package let isStacked: Bool
 
-    /// Nil for an etcd of one member.
+    /// Returns nil if etcd has a single member.
     package init?(_ cluster: Cluster) {
         guard let group = cluster.etcdGroup, group.names.count > 1 else { return nil }
         isStacked = group.isStacked
@@ -28,7 +28,7 @@ package struct EtcdSides: Sendable {
         sides = at(group.presentState).sides
     }
 
-    /// The groups of the same voters in a recorded state.
+    /// Returns the groups that these voters formed in a recorded `state`.
     package func at(_ state: RaftRecord.State) -> EtcdSides {
         var result = self
         result.sides = []

@@ -21,12 +21,12 @@ package struct Exchange: Sendable {
         package var error: String { trace?.steps.last { $0.stage == "error" }?.text ?? "" }
     }
 
-    /// The exchanges in the trail, sorted by command and then by their last events.
+    /// Returns the exchanges in the trail, sorted by command and then by the time of each exchange's last event.
     package static func all(in simulation: Simulation) -> [Exchange] {
         all(of: simulation.trail.entries)
     }
 
-    /// The exchanges to which `entries` of the trail belong, in the same order.
+    /// Groups `entries` of the trail into exchanges, sorted like the result of `all(in:)`.
     package static func all(of entries: [Trail.Entry]) -> [Exchange] {
         func rank(_ places: [Int]) -> (Int, Int) {
             (entries[places[0]].command, places[places.count - 1])
@@ -117,7 +117,7 @@ package struct Exchange: Sendable {
         case etcd(endpoint: String)
     }
 
-    /// Nil if the program got what it asked for, even after attempts that failed.
+    /// The final failure. Nil if the program got what it asked for, even if earlier attempts failed.
     package var failure: Failure? {
         switch entries[entries.count - 1].event {
         case .noAnswer(let reason): return .noAnswer(reason)

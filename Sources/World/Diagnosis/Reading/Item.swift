@@ -1,10 +1,10 @@
 package import API
 package import Simulation
 
-/// An object of any kind, with the fields that explanations and drawings read from all of them.
+/// An object of any kind, with the common fields that explanations and drawings use.
 package struct Item: Sendable {
     package let value: Value
-    /// As the API spells it: `ReplicaSet`.
+    /// The kind as the API spells it, such as `ReplicaSet`.
     package let kindName: String
 
     /// The kinds that have their own explanation or drawing.
@@ -38,7 +38,7 @@ package struct Item: Sendable {
         History.Subject(kind: kindName, namespace: namespace, name: name)
     }
 
-    /// `pod/web`, and `pvc/data` for the long names that kubectl shortens.
+    /// The object's title, such as `pod/web`. Long kind names use kubectl's short form, as in `pvc/data`.
     package var title: String {
         switch kind {
         case .claim: "pvc/\(name)"
@@ -120,7 +120,7 @@ package struct Item: Sendable {
 }
 
 extension [String: String] {
-    /// `app=web,tier=shop`
+    /// The labels as selector text, such as `app=web,tier=shop`.
     package var selectorText: String {
         map { "\($0.key)=\($0.value)" }.sorted().joined(separator: ",")
     }

@@ -3,7 +3,7 @@ package import Simulation
 
 /// An object as a user names it: `deploy/web`, or `deployment web`.
 package struct ObjectName: Hashable, Sendable, CustomStringConvertible {
-    /// In lower case, as in `replicaset`.
+    /// The kind in lower case, such as `replicaset`.
     package let kind: String
     package let name: String
     private let namespace: String?
@@ -21,8 +21,8 @@ package struct ObjectName: Hashable, Sendable, CustomStringConvertible {
 
     package var description: String { "\(kind)/\(name)" }
 
-    /// Finds the object, which may have been deleted recently. Without a namespace, an existing
-    /// object is preferred to a deleted one, and `default` is preferred to other namespaces.
+    /// Finds the object, which may have been deleted recently. An existing object is preferred to a deleted one. If no
+    /// namespace is given, an object in `default` is preferred to objects in other namespaces.
     package func subject(in reader: ClusterReader) -> History.Subject? {
         let kinds = [kind] + customKinds(in: reader)
         func fits(_ subject: History.Subject) -> Bool {
@@ -34,7 +34,7 @@ package struct ObjectName: Hashable, Sendable, CustomStringConvertible {
             ?? reader.history.entries.lazy.compactMap(\.write?.subject).last(where: fits)
     }
 
-    /// Whether objects of several namespaces have this name, and the user has chosen none of them.
+    /// Whether this name exists in several namespaces, and the user has not specified a namespace.
     package func isAmbiguous(in reader: ClusterReader) -> Bool {
         namespace == nil && present(in: reader).count { $0.name == name } > 1
     }
@@ -48,7 +48,7 @@ package struct ObjectName: Hashable, Sendable, CustomStringConvertible {
         subject(in: reader).flatMap(reader.item) != nil
     }
 
-    /// The kinds whose plural or short name the user has written, such as `certificate` for `cert`.
+    /// Returns the kinds that match the user's plural or short name. For example, `cert` gives `certificate`.
     private func customKinds(in reader: ClusterReader) -> [String] {
         let definitions = ResourceCatalog.shared.resource(called: "customresourcedefinitions")
         return (definitions.map { reader.items($0) } ?? []).compactMap { $0.spec["names"] }

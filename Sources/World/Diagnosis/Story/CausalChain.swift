@@ -1,6 +1,6 @@
 package import Simulation
 
-/// Finds in a cluster's history the entries that led to an object's present state.
+/// Finds the history entries that led to an object's present state.
 package struct CausalChain {
     private let history: History
     private let entries: [History.Entry]
@@ -24,7 +24,7 @@ package struct CausalChain {
         }
     }
 
-    /// The writes to `subject` since its creation, the open reconciles, and their causes, in order.
+    /// Returns, in order, the writes to `subject` since its creation, its waiting reconciles, and the causes of both.
     package func entries(leadingTo subject: History.Subject) -> [History.Entry] {
         var found: [Int: History.Entry] = [:]
         for last in life(of: subject).filter({ $0.write != nil }) + waiting(on: subject) {

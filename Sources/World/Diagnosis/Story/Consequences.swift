@@ -1,17 +1,17 @@
 package import Simulation
 
-/// Follows a typed command forward through the history: its writes, the reconciles that those caused,
-/// and so on. `CausalChain` goes the other way.
+/// Follows a typed command forward through the history: its writes, the reconciles that those
+/// writes caused, and so on. `CausalChain` goes the other way.
 package struct Consequences {
     /// The IDs of the entries that were found, in time order.
     package private(set) var ids: [Int]
     private var known: Set<Int>
     private var versions: Set<String> = []
 
-    /// The limit for the consequences of one command. Unit: history entries.
+    /// The maximum number of history entries that are collected as consequences of one command.
     private static let entriesMax = 600
 
-    /// The consequences of the command with this id, before any entry has been read.
+    /// Creates the initial consequences of the command with this ID, before any history entry has been read.
     package init(of command: Int) {
         ids = [command]
         known = [command]

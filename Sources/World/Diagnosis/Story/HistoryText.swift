@@ -1,7 +1,7 @@
 package import Phrases
 package import Simulation
 
-/// Writes entries of the history as paragraphs: a command or a reconcile, with what it wrote.
+/// Formats history entries as paragraphs. Each paragraph shows a command or a reconcile, and its writes.
 ///
 /// ```
 /// 06:10:15 replicaset-controller reconciles replicaset/web-68d995574f
@@ -25,15 +25,15 @@ package struct HistoryText {
     /// How much of a paragraph is written.
     package enum Depth: Sendable {
         case everything
-        /// Without the changed fields, and without the values behind a finding.
+        /// Omits the changed fields, and the values behind each finding.
         case outline
         /// For a reconcile, only its findings are written.
         case findings
     }
 
-    /// Unit: columns.
+    /// The width of the text, in columns.
     private static let width = 80
-    /// How much of one write is listed at most. Unit: changed fields.
+    /// The most changed fields that are listed for one write.
     private static let changesMax = 6
 
     /// Describes `entries` in at most `height` lines. If the findings alone need more lines, the
@@ -106,7 +106,7 @@ package struct HistoryText {
         return paragraphs
     }
 
-    /// What has made a component reconcile: a watch event or a list.
+    /// Returns the event that made a component reconcile, which is either a watch event or a list.
     package static func trigger(of entry: History.Entry, in chain: CausalChain) -> Phrase? {
         switch entry.cause {
         case .event(let type, let version):
@@ -143,7 +143,7 @@ package struct HistoryText {
         texts.enumerated().flatMap { Self.row($0.offset == 0 ? label[language] : "", $0.element) }
     }
 
-    /// Long texts continue on further lines, indented more.
+    /// Formats one row. A long text continues on further lines with a deeper indent.
     private static func row(_ label: String, _ text: String) -> [String] {
         let indent = 8 + text.prefix { $0 == " " }.count
         var lines = [label.padding(to: indent)]

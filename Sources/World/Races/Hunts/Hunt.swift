@@ -1,13 +1,13 @@
 import Simulation
 
-/// Looks for a bug of a puzzle's actor: searches the orders of each situation, and reduces a failure.
+/// Looks for a bug in a puzzle's actor by searching the orders of each situation. Minimizes any failure that it finds.
 ///
 /// | puzzle | actor | an order is played by |
 /// | --- | --- | --- |
 /// | closed | a learner's program | ``PositionPlayer``, without a cluster |
 /// | any other | a program or a built-in component | ``ClusterPlayer`` |
 package struct Hunt {
-    /// Searches one situation without the given faults, and with a limit on the orders.
+    /// Searches one situation. The `without` faults are excluded, and at most `limit` orders are tried.
     private typealias SituationSearch = (Puzzle.Situation, _ without: [Fault], _ limit: Int)
         throws(PuzzleError) -> SearchResult
 
@@ -71,8 +71,8 @@ package struct Hunt {
         return result
     }
 
-    /// Minimizes a failure: removes each case of `situation` and each fault that is not needed to
-    /// break a rule, and shortens the order.
+    /// Minimizes a failure. Removes the cases of `situation` and the faults that are not needed to
+    /// break a rule, then shortens the order.
     private func reduced(_ situation: Puzzle.Situation, _ search: SituationSearch, limit: Int = 1)
         throws(PuzzleError) -> HuntResult
     {
@@ -94,8 +94,8 @@ package struct Hunt {
         return smallest
     }
 
-    /// A situation's share of the order limit. Situations with few cases get more, because finding
-    /// a race condition takes many orders but rarely several cases.
+    /// Returns a situation's share of the order limit. Situations with few cases get a larger share, because a race
+    /// condition takes many orders to find, but rarely depends on several cases.
     private static func weight(of situation: Puzzle.Situation) -> Int {
         switch situation.count(where: { $0 != nil }) {
         case 0: 10
@@ -104,7 +104,7 @@ package struct Hunt {
         }
     }
 
-    /// Returns `program`, which then runs only once for each input.
+    /// Wraps `program` in a cache, so that it runs only once for each input.
     private static func rememberingAnswers(of program: ControllerProgram) -> ControllerProgram {
         let answers = Locked<[[UInt8]: ProgramAnswer]>([:])
         var remembering = program

@@ -4,7 +4,7 @@ package import Phrases
 package struct HuntResult: Codable, Sendable {
     private var situations = 0
     private(set) var orders = 0
-    /// The kinds of faults that at least one order has had.
+    /// The kinds of faults that occurred in at least one order.
     private var faults: [Fault] = []
     private var hasLateEvent = false
     /// The situation of the ``failure``.
@@ -13,13 +13,13 @@ package struct HuntResult: Codable, Sendable {
 
     init() {}
 
-    /// The result of a hunt whose search of `situation` has broken a rule.
+    /// Creates the result for a hunt that found a broken rule while searching `situation`.
     init(_ situation: Puzzle.Situation, _ search: SearchResult) {
         self.situation = situation
         failure = search.failure
     }
 
-    /// Counts a situation in which no rule has broken.
+    /// Adds the totals of a search in which no rule was broken.
     mutating func add(_ search: SearchResult) {
         situations += 1
         orders += search.orders
@@ -27,7 +27,7 @@ package struct HuntResult: Codable, Sendable {
         faults = Fault.allCases.filter { faults.contains($0) || search.faults[$0] != nil }
     }
 
-    /// The verdict: the failing situation with its numbered choices, or what was varied and what was not.
+    /// The verdict: the failing situation and its numbered choices, or else the lists of varied and unvaried things.
     package func lines(for puzzle: Puzzle) -> [Phrase] {
         guard let failure else { return puzzle.ruleTexts.map { "✓ " + $0 } + scope(in: puzzle) }
         let texts = puzzle.applying(situation).startTexts

@@ -7,7 +7,7 @@ import PKI
 import Phrases
 import Simulation
 
-/// Uses the real API server as a pure function from stored objects and a write to new objects and a response.
+/// Runs the API server's code as a pure function. Given stored objects and a write, returns new objects and a response.
 ///
 /// The server runs alone in a separate simulation, whose clock does not advance.
 final class HuntServer {
@@ -82,7 +82,7 @@ final class HuntServer {
 
     var now: SimulatedInstant { simulation.now }
 
-    /// Returns what `write` does to `stored`. The sender is the learner's program, or else an administrator.
+    /// Returns the effect of `write` on `stored`. Unless `byProgram` is true, an administrator sends the write.
     func send(_ write: ProgramWrite, to stored: StoredObjects, byProgram: Bool) throws(PuzzleError)
         -> Effect
     {

@@ -4,10 +4,10 @@ import JQ
 import Phrases
 import Simulation
 
-/// Makes the choices of a closed puzzle on a ``ProgramPosition``, and judges its rules.
+/// Applies a closed puzzle's choices to a ``ProgramPosition``, and checks the puzzle's rules.
 ///
-/// The program, the API server and the puzzle's expressions are functions, so each result is computed
-/// once for all situations of a hunt.
+/// The program, the API server and the puzzle's expressions are pure functions, so each result is
+/// computed only once for all situations of a hunt.
 final class PositionRules {
     /// One run of the program.
     private struct Run {
@@ -239,7 +239,7 @@ final class PositionRules {
         return input
     }
 
-    /// The first rule that is checked at `position` and does not hold.
+    /// Returns the first rule that applies at `position` and does not hold.
     private func breach(of puzzle: Puzzle, at position: ProgramPosition, previous: StoredObjects)
         throws(PuzzleError) -> Breach?
     {

@@ -3,10 +3,10 @@ import APIServer
 import Etcd
 import Simulation
 
-/// An etcd that writes to one table of a position's objects. The caller sets the table for each request.
+/// An etcd that stores writes in one table of a position. The caller selects the table for each request.
 ///
-/// These writes are not sent to watches, so the API server's caches carry nothing from one position
-/// to the next. The store `base` is used between requests, and for keys that are not in the table.
+/// These writes are not sent to watches, so the API server's caches keep no data from one position to the next. The
+/// store `base` is used between requests, and for keys that are not in the table.
 final class PositionStore: KeyValueStore {
     private struct OpenWrite {
         var table: StoredObjects.Table
@@ -38,7 +38,7 @@ final class PositionStore: KeyValueStore {
             hasMore: false)
     }
 
-    /// The API server compares the revision of one key, and then puts or deletes that key.
+    /// Supports the API server's transactions, which compare one key's revision and then put or delete that key.
     func transaction(_ request: TransactionRequest) async throws(EtcdError) -> TransactionResponse {
         guard var current = write.value, let compare = request.compare.first,
             case .key(let key) = compare.range, case .modRevision(let expected) = compare.target

@@ -9,13 +9,13 @@ struct StoredObjects: Sendable {
         var records: [Key: KeyValue] = [:]
         /// The same objects as the API server serves them.
         var objects: [Key: Value] = [:]
-        /// Each resource counts its own versions and creations. Two orders that differ only in how the
-        /// writes to several resources interleave therefore give equal objects, with equal generated names.
+        /// Each resource has its own counters for versions and creations. Two orders that only interleave the writes to
+        /// different resources differently therefore produce equal objects, including equal generated names.
         var revision: Int64 = 1000
         var creations: UInt64 = 0
     }
 
-    /// By the plural name of the resource.
+    /// The tables, keyed by the resource's plural name.
     private(set) var tables: [String: Table] = [:]
     private var hashes: [String: Int] = [:]
     /// A hash of the contents.
@@ -26,7 +26,7 @@ struct StoredObjects: Sendable {
         (tables[resource]?.objects ?? [:]).sorted { $0.key < $1.key }.map(\.value)
     }
 
-    /// The objects of `resources`, each list under its plural name.
+    /// Returns one list of objects for each of `resources`, keyed by the resource's plural name.
     func lists(of resources: [String]) -> Object {
         Object(resources.map { ($0, .array(self[$0])) })
     }

@@ -5,7 +5,7 @@ package struct ControllerProgram: Sendable {
     package var role: ProgramRole
     /// The name of the program's file, such as `replicaset.py`.
     package var name: String
-    /// Changes when the program's file is edited. A replay has the same versions.
+    /// The program's version, which changes when its file is edited. A replay sees the original run's versions.
     package var version: String
     /// Returns the answer to an input.
     package var ask: @Sendable (ProgramInput) -> ProgramAnswer

@@ -11,7 +11,7 @@ package struct ProgramAnswer: Hashable, Sendable, Codable {
         case interrupted
         /// The program's file does not exist.
         case missing
-        /// The file is neither an executable binary nor a script that names its interpreter.
+        /// The file is not an executable binary, and has no `#!` line that names an interpreter.
         case notExecutable
         /// The program is on the learner's computer, and `--allow-program` does not name it.
         case notAllowed
@@ -19,15 +19,15 @@ package struct ProgramAnswer: Hashable, Sendable, Codable {
         case sessionIsFull
     }
 
-    /// How long one run may take. Unit: seconds.
+    /// How many seconds one run may take.
     package static let timeLimit = 5
-    /// How much one run may print to each of its two streams. Unit: bytes.
+    /// How many bytes one run may print to each of its two streams.
     package static let outputLimit = 1 << 20
     /// Only this many bytes at the end of the error output are kept.
     private static let errorsLimit = 2000
 
     package var output = ""
-    /// The end of the error output.
+    /// The last part of the program's error output.
     package var errors = ""
     package var exitCode: Int32 = 0
     package var failure: Failure?

@@ -26,13 +26,13 @@ package final class ProgramController: Reconciler {
     }
 
     private struct State {
-        /// The objects of each resource, until every watch has sent its first list.
+        /// Holds each resource's objects temporarily, until every watch has sent its first list.
         var firstLists: [APIResource: [Value]] = [:]
         /// Nil until every watch has sent its first list.
         var program: ProgramState?
-        /// When the latest writes for each object were sent.
+        /// For each object, the times at which its latest writes were sent.
         var writeTimes: [NamespacedName: [SimulatedInstant]] = [:]
-        /// The tasks that queue an object when the program wants to run again.
+        /// The tasks that requeue an object at the time that the program requested.
         var wakeUps: [NamespacedName: Task<Void, Never>] = [:]
         var lastRun: Run?
         var failedRuns: [NamespacedName: Run] = [:]
@@ -40,7 +40,7 @@ package final class ProgramController: Reconciler {
         var endlessRun: Run?
     }
 
-    /// The longest pause before a retry. It is short, so that a repaired program is soon asked again.
+    /// The longest pause before a retry. The pause is short, so that a repaired program runs again soon.
     private static let retryLimit = Duration.seconds(10)
 
     private let program: ControllerProgram
@@ -107,7 +107,7 @@ package final class ProgramController: Reconciler {
 
     // MARK: - The program's state
 
-    /// The run to show: a failed run whose object has had no successful run since, or else the latest run.
+    /// The run to show. A failed run is shown until its object syncs successfully. Otherwise the latest run is shown.
     ///
     /// A failure of the program itself is preferred to a failed write.
     package var notableRun: Run? {
@@ -120,7 +120,7 @@ package final class ProgramController: Reconciler {
     /// The program's current failure, with its error output; nil if the program works.
     package var problem: Phrase? { notableRun?.problem?.text }
 
-    /// The notes, results and events that the next inputs will contain. A search compares positions by them.
+    /// The notes, results and events that the next inputs will contain. A search uses this data to compare positions.
     var memory: [Value] { state.value.program?.memory ?? [] }
 
     // MARK: - Events
@@ -211,7 +211,7 @@ package final class ProgramController: Reconciler {
         throw failure
     }
 
-    /// Replaces the object's earlier timer. A nil `delay` only ends that timer.
+    /// Replaces the object's timer. If `delay` is nil, only cancels the existing timer.
     private func wakeUp(_ name: NamespacedName, after delay: Duration?) {
         state.value.wakeUps.removeValue(forKey: name)?.cancel()
         guard let delay else { return }
@@ -249,7 +249,7 @@ package final class ProgramController: Reconciler {
 
     /// How many writes other than deletions a program may send for `subject` within a minute.
     ///
-    /// Each replica needs a creation, and some updates of the status.
+    /// The limit allows one creation and several status updates for each replica.
     private static func writeLimit(for subject: Value) -> Int {
         200 + 5 * (subject["spec"]["replicas"].int ?? 0)
     }

@@ -7,11 +7,11 @@ struct ProgramPlan: Sendable {
     private(set) var writes: [ProgramWrite] = []
     private(set) var note = Value.null
 
-    /// After this time the program wants to run again, even if nothing changes.
+    /// The delay after which the program wants to run again, even if nothing changes.
     private(set) var delay: Duration?
 
     private static let keys = ["writes", "note", "runAgainAfter", "staysAlive"]
-    /// The maximum `delay`. Unit: seconds.
+    /// The maximum `delay`, in seconds.
     private static let longestDelay = 365.0 * 24 * 3600
 
     /// Reads the answer of the program `name` about an object in `namespace`.
@@ -43,7 +43,7 @@ struct ProgramPlan: Sendable {
                     "it has \"\(other)\", but may only have: \(keys).",
                     "它含有 \"\(other)\"，但只允许：\(keys)。"))
         }
-        // Go prints an empty slice as null.
+        // Accept null, because Go encodes an empty slice as null.
         let printed: Value = document["writes"] ?? .null
         guard let list = printed.isNull ? [] : printed.array else {
             throw ProgramProblem(Phrase("\"writes\" must be a list.", "\"writes\" 必须是列表。"))

@@ -4,11 +4,11 @@ package import Phrases
 
 /// The role of a learner's program: which objects it reconciles, and which resources it caches.
 package struct ProgramRole: Hashable, Sendable {
-    /// A built-in component whose cache, wake-ups and permissions a program takes over.
+    /// A built-in component that a program can replace. The program inherits its cache, wake-ups and permissions.
     private enum Component: String, CaseIterable {
         case replicaset, scheduler, endpointslice, deployment
 
-        /// The resource that the program is asked about, and then the resources in its cache.
+        /// The resource that the program reconciles, followed by the resources in its cache.
         var resources: [String] {
             switch self {
             case .replicaset: ["replicasets", "pods"]
@@ -41,7 +41,7 @@ package struct ProgramRole: Hashable, Sendable {
         cached = Array(resources?.dropFirst() ?? [])
     }
 
-    /// The same role with `resources` in its cache; nil if the role has the cache of a built-in component.
+    /// Returns this role with `resources` in its cache. Returns nil if the role uses a built-in component's cache.
     package func watching(_ resources: [APIResource]) -> ProgramRole? {
         var role = self
         role.cached = resources.reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
@@ -66,11 +66,11 @@ package struct ProgramRole: Hashable, Sendable {
         }
     }
 
-    /// Whether all objects share one note and one cache, as pods do that compete for the same nodes.
+    /// Whether all objects share one note and one cache. True for a scheduler, because pods compete for the same nodes.
     var isClusterWide: Bool { component == .scheduler }
 
-    /// Whether the program's cache may contain `object`. System objects are hidden, except from a
-    /// scheduler, because system pods use resources on the nodes.
+    /// Whether the program's cache may contain `object`. Only a scheduler sees system objects; it
+    /// needs them because system pods use resources on the nodes.
     func sees(_ object: Value) -> Bool { isClusterWide || !Self.isOfSystem(object) }
 
     /// Whether the component has work to do for `subject`.

@@ -3,9 +3,9 @@ import Client
 import Encoding
 import Simulation
 
-/// All that a learner's controller knows between two runs of its program. A crash erases it.
+/// Everything that a learner's controller remembers between two runs of its program. A crash erases this state.
 ///
-/// ``ProgramController`` keeps this value on a cluster, and `ProgramPosition` in a hunt.
+/// On a cluster, ``ProgramController`` holds this state. In a hunt, `ProgramPosition` holds it.
 ///
 /// **Invariant:** Each event in `heard` and each entry of `results` is passed to exactly one
 /// successful run of the program.
@@ -19,16 +19,16 @@ struct ProgramState: Sendable {
     let role: ProgramRole
     /// The cached objects in the form that kubectl shows, keyed by the resource's plural name.
     private var objects: [String: [NamespacedName: Value]] = [:]
-    /// The key comes from `memoryKey(of:)`.
+    /// The memories, keyed by the result of `memoryKey(of:)`.
     private var memories: [NamespacedName?: Memory] = [:]
-    /// The events that concern each object, since its last run.
+    /// For each object, the relevant events since the program last ran for that object.
     private var heard: [NamespacedName: [Value]] = [:]
     /// When the program wants to run again for each object.
     private(set) var timers: [NamespacedName: SimulatedInstant] = [:]
     /// Whether the last answer had no note, although the answer before it had one.
     private var hasErasedNote = false
 
-    /// The state after a start, with the first list of each watched resource.
+    /// Creates the state of a program that has just started. `list` returns the first list of each watched resource.
     init(_ role: ProgramRole, listing list: (APIResource) -> [Value]) {
         self.role = role
         for resource in role.watched {
@@ -83,7 +83,7 @@ struct ProgramState: Sendable {
         return subject(name) == nil ? due : due + [name]
     }
 
-    /// The events by which the new list `objects` differs from the cache.
+    /// Returns the events that turn the cached objects into the new list `objects`.
     func changes(to objects: [Value], of resource: APIResource) -> [WatchEvent] {
         EventLane.changes(
             from: list(resource, in: nil), to: objects.map { Self.shown($0, of: resource) })
@@ -215,6 +215,6 @@ struct ProgramState: Sendable {
 }
 
 extension Status {
-    /// Whether the write was certainly not stored. After a timeout or a server error, that is unknown.
+    /// Whether the write definitely failed. False after a timeout or a server error, because it may have been stored.
     package var isRefusal: Bool { code < 499 }
 }

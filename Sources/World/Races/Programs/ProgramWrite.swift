@@ -13,9 +13,9 @@ struct ProgramWrite: Sendable {
     let resource: APIResource
     private var object: Value
 
-    /// Reads a write. The object's namespace defaults to `namespace`, and its `apiVersion` to the kind's.
+    /// Parses a write. The object's namespace defaults to `namespace`, and its `apiVersion` is inferred from its kind.
     ///
-    /// - Throws: If the write is not valid. `ProgramPlan` adds the beginning of the error's sentence.
+    /// - Throws: If the write is not valid. `ProgramPlan` adds a prefix to the error's message.
     init(_ value: Value, namespace: String, catalog: ResourceCatalog) throws(ProgramProblem) {
         guard let members = value.object, members.count == 1,
             let verb = Verb(rawValue: members[0].name), members[0].value.object != nil

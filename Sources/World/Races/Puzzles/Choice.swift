@@ -28,7 +28,7 @@ extension Puzzle {
     }
 }
 
-/// A forked copy sends each choice to the search as its command line.
+/// A choice is encoded as its command line when a forked copy sends it to the search.
 extension Puzzle.Choice: Codable {
     package init(from decoder: any Decoder) throws { self.init(try String(from: decoder)) }
 
@@ -39,7 +39,7 @@ extension Puzzle.Choice: Codable {
 struct Choices: Codable, Sendable {
     /// The actors' moves that are not faults. Event deliveries come first.
     var moves: [Puzzle.Choice] = []
-    /// The wait for a timer, and the interventions that are left.
+    /// The remaining interventions, and the command that waits for a timer.
     var commands: [Puzzle.Choice] = []
     /// The faults that the puzzle still allows.
     var faults: [Puzzle.Choice] = []

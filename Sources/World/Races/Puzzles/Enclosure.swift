@@ -23,7 +23,7 @@ struct Enclosure: Sendable {
                 "apiVersion": "v1", "kind": "Namespace",
                 "metadata": ["name": .string(Defaults.enclosureNamespace)],
             ]
-            // The namespace is reused by the next order. A new one needs time to get its ServiceAccount.
+            // The next order reuses the namespace, because a new namespace needs time to get its ServiceAccount.
             _ = try? await cluster.admin.value("POST", "/api/v1/namespaces", body: namespace)
             try? await simulation.sleep(for: .seconds(1))
         }
@@ -96,7 +96,7 @@ struct Enclosure: Sendable {
 }
 
 extension Puzzle {
-    /// Creates those of the puzzle's `kinds` that the API server lacks, and waits until it serves them.
+    /// Creates the puzzle's `kinds` that the API server lacks, and waits until the server serves them.
     func defineKinds(with client: KubeClient) async -> PuzzleError? {
         await TypedWork.$current.withValue(nil) {
             for kind in kinds {

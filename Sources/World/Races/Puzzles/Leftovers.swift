@@ -7,8 +7,8 @@ import Simulation
 
 /// The objects that one order of a puzzle has created. They are removed before the next order.
 ///
-/// Only objects of the race's namespace and PersistentVolumes count, and only if they were created
-/// during the order or belong to such an object. The learner's other work stays.
+/// Only PersistentVolumes and objects in the race's namespace can be leftovers. Such an object is a leftover if it was
+/// created during the order, or if its owner was. The learner's other work is kept.
 package struct Leftovers: Sendable {
     private struct Entry {
         let resource: APIResource
@@ -32,11 +32,10 @@ package struct Leftovers: Sendable {
     /// Extends the order to the present, so that objects created until now count as leftovers.
     package mutating func extendToNow() { end = cluster.simulation.now }
 
-    /// Deletes the objects ignoring grace periods and finalizers, and waits until the containers of
-    /// the deleted pods have stopped.
+    /// Deletes the objects, ignoring grace periods and finalizers. Waits until the deleted pods'
+    /// containers have stopped.
     ///
-    /// A controller may replace an object just before the owner is deleted, so this takes several
-    /// rounds.
+    /// This takes several rounds, because a controller may replace an object just before the object's owner is deleted.
     package func remove() async {
         var removed: Set<String> = []
         for _ in 0..<Defaults.removalRounds {
@@ -52,7 +51,7 @@ package struct Leftovers: Sendable {
         }
     }
 
-    /// Whether a container is running or starting for a pod that was deleted from the API server.
+    /// Whether a pod that was deleted from the API server still has a running or starting container.
     private var hasRunningContainer: Bool {
         let known = Set(Self.entries(in: cluster).map(\.uid))
         return cluster.machines.filter(\.isOn).contains { machine in
@@ -63,8 +62,8 @@ package struct Leftovers: Sendable {
         }
     }
 
-    /// Whether a kubelet still has the folder of one of the pods `uids`. That pod then keeps its
-    /// CPUs and memory, even if its image is still being pulled and no container exists.
+    /// Whether a kubelet still has the folder of any pod in `uids`. Such a pod keeps its CPUs and
+    /// memory reserved, even if its image is still being pulled and it has no container.
     private func isKeptByKubelet(_ uids: Set<String>) -> Bool {
         cluster.machines.filter(\.isOn).contains { machine in
             !uids.isDisjoint(with: (try? machine.files.list("/var/lib/kubelet/pods")) ?? [])

@@ -64,7 +64,7 @@ struct Mapping {
         try items(key).map { item throws(PuzzleError) in try item.expression(key, knowing: []) }
     }
 
-    /// For each item of the list `key`, a mapping that has only that item. A single value counts as a list.
+    /// Returns one single-item mapping for each item of the list `key`. A single value is treated as a one-item list.
     private func items(_ key: String) throws(PuzzleError) -> [Mapping] {
         let values = members[key].map { $0.array ?? [$0] } ?? []
         return try values.map { value throws(PuzzleError) in

@@ -3,16 +3,16 @@ import Client
 import Encoding
 import Phrases
 
-/// Describes what a write has changed after the actors should have had nothing left to do.
+/// Describes what an actor's write changed at a time when the actors should have been idle.
 struct NeedlessWrite {
     /// What the story calls the actor, such as `replicaset.py`.
     let writer: String
-    /// The objects that the write addresses, before and after it.
+    /// The objects that the write targets, before and after the write.
     let before: [Value]
     let after: [Value]
 
     private static let ignoredFields = ["resourceVersion", "managedFields", "generation"]
-    /// The maximum width of a quoted value. Unit: columns.
+    /// The maximum width of a quoted value, in columns.
     private static let longestValue = 60
 
     /// Compares only the objects that `write` targets, because other components write at the same time.

@@ -10,7 +10,7 @@ extension Puzzle {
         return commands.first { Self.meaning(of: $0) == typed }
     }
 
-    /// The words of `line` in alphabetical order, with one name for each kind of object.
+    /// Normalizes `line`: sorts its words alphabetically, and uses one canonical name for each kind of object.
     private static func meaning(of line: String) -> [String] {
         Choice(line).description.replacing("--wait=false", with: "")
             .split { " /='\"".contains($0) }

@@ -27,7 +27,7 @@ extension Puzzle {
         return texts.joined(separator: separator)
     }
 
-    /// Merges the documents of `source`. A later document adds to lists and `definitions`, and replaces other values.
+    /// Merges the documents of `source`. A later document extends lists and `definitions`. It replaces other values.
     static func merged(_ source: String) throws(PuzzleError) -> Value {
         let documents: [Value]
         do { documents = try Manifest.documents(source) } catch {

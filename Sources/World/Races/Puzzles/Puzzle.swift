@@ -4,23 +4,22 @@ package import Phrases
 
 /// A race with rules to break, as one YAML file describes it.
 ///
-/// An *order* is a sequence of *choices*: moves and commands. A learner plays orders by hand, and a
-/// ``Search`` plays them automatically. In a *closed* puzzle, the file gives every object and every
-/// change, and no component takes part but the API server and one actor. `docs/write/puzzles.md`
-/// describes the file.
+/// An *order* is a sequence of *choices*: moves and commands. A learner plays orders by hand, and a ``Search`` plays
+/// them automatically. In a *closed* puzzle, the file defines every object and every change, and only the API server
+/// and one actor take part. `docs/write/puzzles.md` describes the file.
 package struct Puzzle: Sendable {
     /// A command that the puzzle offers besides the actors' moves, such as a deletion.
     struct Intervention: Sendable {
         var command: String
         var text: Phrase
-        /// How often one order may use the command.
+        /// How many times one order may use the command.
         var times = 1
-        /// In a closed puzzle, the writes that `command` performs. If there are none, it is not offered.
+        /// In a closed puzzle, the writes that `command` performs. A command that would write nothing is not offered.
         var writes: Rule.Expression?
 
-        /// How the command of a closed puzzle's intervention begins. Its name follows.
+        /// The prefix of an intervention's command in a closed puzzle. The intervention's name follows the prefix.
         static let prefix = "step change "
-        /// Lets the timers of a program expire.
+        /// The intervention that waits until a program's timers expire.
         static let wait = Intervention(
             command: "clock advance \(Defaults.waitMinutes)m",
             text: Phrase("\(Defaults.waitMinutes) minutes pass", "\(Defaults.waitMinutes) 分钟过去了"))
@@ -37,7 +36,7 @@ package struct Puzzle: Sendable {
     package var source: String
     package var actors: [String]
     var removedSafeguards: Set<Safeguard> = []
-    /// The plural names of the kinds that the race holds and shows; empty for the usual kinds.
+    /// The plural names of the kinds that the race controls and shows; empty for the usual kinds.
     var resources: [String] = []
     var electsLeaders = false
     /// The script that runs before `setup`, to undo what an earlier order has done to the machines.
@@ -53,13 +52,13 @@ package struct Puzzle: Sendable {
     var faultLimits: [Fault: Int] = [:]
     /// The CustomResourceDefinitions of a closed puzzle.
     var kinds: [Value] = []
-    /// The writes that create a closed puzzle's objects, and a sentence about each part of them.
+    /// The writes that create a closed puzzle's objects. `startTexts` describes each part of these writes.
     var start: [Rule.Expression] = []
     var startTexts: [Phrase] = []
     var variations: [Variation] = []
     /// The author's list of things that the variations do not cover.
     var notVaried: [Phrase] = []
-    /// How many situations with several cases a hunt tries.
+    /// How many multi-case situations a hunt tries.
     var combinations = Defaults.combinations
     /// The most orders that a search tries.
     package var orderLimit = Defaults.orderLimit
@@ -68,7 +67,7 @@ package struct Puzzle: Sendable {
     /// Whether the file claims that no order is shorter than `solution`. `kubarium lint` checks that.
     package var isShortest = false
 
-    /// Whether the file gives every object and every change.
+    /// Whether the file defines every object and every change.
     package var isClosed: Bool { !start.isEmpty }
 
     /// Whether an actor controls one of the puzzle's own `kinds`. No built-in component can do that.

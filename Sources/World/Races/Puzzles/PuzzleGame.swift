@@ -20,13 +20,13 @@ package final class PuzzleGame: Sendable {
         var tally = Tally()
         var story: [Phrase] = []
         var enclosure: Enclosure?
-        /// Whether ``judge()`` has found that a rule for the end does not hold yet.
+        /// Whether ``judge()`` has found an end-state rule that does not hold yet.
         var hasOpenRule = false
         var board = Board()
-        /// The input of the rules now, and before the last choice.
+        /// The rules' current input. `previousInput` is their input before the last choice.
         var input = Object()
         var previousInput = Object()
-        /// For each actor that is in the middle of a sync, its cache contents at each move of that sync.
+        /// For each actor with a sync in progress, the contents of the actor's cache at each move of that sync.
         var cachesRead: [String: [[Value]]] = [:]
         /// The first write after a rule's `quietAfter` command.
         var needlessWrite: NeedlessWrite?
@@ -35,7 +35,7 @@ package final class PuzzleGame: Sendable {
     }
 
     package let puzzle: Puzzle
-    /// Whether the safeguards that the puzzle removes are back in place.
+    /// Whether the safeguards that the puzzle normally removes have been restored.
     package let isSafe: Bool
     private let race: Race
     private let simulation: Simulation
@@ -84,7 +84,7 @@ package final class PuzzleGame: Sendable {
             case .command(let command):
                 try await run(command, as: "opening")
                 await race.settle()
-            // With the safeguards, an actor may have less to do than the opening expects.
+            // When the safeguards are in place, a move of the opening may be impossible because the actor has no work.
             case .move(let move) where isSafe && !race.moves.contains(move): continue
             case .move(let move):
                 do { try await race.play(move) } catch {
@@ -129,8 +129,8 @@ package final class PuzzleGame: Sendable {
 
     private var isAtEnd: Bool { tally.isAtEnd(state.value.board.moves, hasTimer: hasTimer) }
 
-    /// Whether an actor may act when time passes. The timers of a built-in component are not
-    /// visible, so in a closed puzzle this is assumed while a rule for the end does not hold.
+    /// Whether an actor may act when time passes. A built-in component's timers are not visible, so
+    /// a closed puzzle assumes a timer while an end-state rule does not hold.
     private var hasTimer: Bool {
         race.actors.contains { actor in
             race.registry.title(of: actor.role.name) == nil
@@ -206,7 +206,7 @@ package final class PuzzleGame: Sendable {
         return sentence
     }
 
-    /// Records in the order that `command` has run.
+    /// Appends `command`, which has already run, to the order.
     package func add(command: String) async {
         await race.settle()
         readCluster()
@@ -312,7 +312,7 @@ package final class PuzzleGame: Sendable {
             fingerprint.add(actor.queue)
             fingerprint.add(actor.notes)
             fingerprint.add(actor.nextWrite)
-            // A sync in progress based its decisions on an earlier cache, which the board does not show.
+            // An unfinished sync has acted on an earlier state of the cache. The board does not show that state.
             fingerprint.add(objects: (state.cachesRead[actor.name] ?? []).map(Value.array))
         }
         fingerprint.add(objects: memory)

@@ -8,11 +8,11 @@ import Simulation
 struct Rule: Sendable {
     /// What the rule demands, and when.
     enum Demand: Sendable {
-        /// The condition holds after every choice.
+        /// The condition must hold after every choice.
         case always(Condition)
-        /// The condition holds whenever the actors are idle: they have no events and no work left.
+        /// The condition must hold whenever the actors are idle, which means that they have no events and no work left.
         case inTheEnd(Condition)
-        /// This command must cause no write when it runs after all interventions, with idle actors.
+        /// The command runs after all interventions, while the actors are idle, and must not cause any write.
         case quiet(after: Puzzle.Intervention)
     }
 
@@ -87,7 +87,7 @@ struct Rule: Sendable {
     var text: Phrase
     var demand: Demand
 
-    /// Nil for a rule with `quietAfter`.
+    /// The rule's condition; nil for a rule with `quietAfter`.
     var condition: Condition? {
         switch demand {
         case .always(let condition), .inTheEnd(let condition): condition
@@ -128,7 +128,7 @@ extension JQContext {
 }
 
 extension JQValue {
-    /// Converts an API object for a rule. `managedFields` is left out, because it is half the size.
+    /// Converts an API object for a rule. `managedFields` is left out, because it makes up half of the object's size.
     init(object value: Value) {
         switch value {
         case .null: self = .null

@@ -8,7 +8,7 @@ import Machine
 /// Only what the rules mention is read. For `.pods | length`, the input is `{"pods": [...]}`.
 struct RuleInput: Sendable {
     private let cluster: Cluster
-    /// The words that follow a dot in the rules.
+    /// The words that follow a dot in the rules' jq expressions, such as `pods` in `.pods`.
     private let words: [String]
     private let directories: [Puzzle.Directory]
 

@@ -23,13 +23,13 @@ struct Tally: Hashable, Sendable {
         }
     }
 
-    /// What a rule reads as `.used`: the words of the faults, and the names of the interventions.
+    /// The value of `.used` in a rule. It lists the faults and the interventions that were used, by name.
     var used: Value {
         let names = commands.map { String($0.trimmingPrefix(Puzzle.Intervention.prefix)) }
         return Value(texts: (faults.keys.map(\.rawValue) + names).sorted())
     }
 
-    /// Whether the command of a rule's `quietAfter` has run, so that no actor may write any more.
+    /// Whether a rule's `quietAfter` command has run. After that command, no actor may write.
     func isProbing(in puzzle: Puzzle) -> Bool {
         puzzle.rules.contains { $0.probe.map { commands.contains($0.command) } == true }
     }
@@ -46,7 +46,7 @@ struct Tally: Hashable, Sendable {
         }
     }
 
-    /// Whether to check the rules for the end: no actor has anything to do, now or after a wait.
+    /// Whether to check the end-state rules. True if the actors are idle, and waiting would not give them new work.
     ///
     /// - Parameter hasTimer: Whether an actor may do something just because time passes.
     func isAtEnd(_ moves: [Move], hasTimer: Bool) -> Bool {

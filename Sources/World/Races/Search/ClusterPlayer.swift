@@ -9,11 +9,11 @@ import UserFiles
 
 /// Plays orders of one puzzle on a whole cluster.
 ///
-/// A built-in component is a set of suspended tasks, which only a fork can copy. So the player sets up
-/// the puzzle once. A forked copy plays an order, and forks again at each position where another order
-/// branches off. A process that cannot fork boots a new cluster for each order, with the same result.
+/// A built-in component is a set of suspended tasks, which only a fork can copy. So the player sets up the puzzle once.
+/// A forked copy plays an order, and forks again at each position where another order branches off. If the process
+/// cannot fork, it boots a new cluster for each order. The results are the same.
 ///
-/// A copy never runs a learner's program, but hands each input to its parent.
+/// A copy never runs a learner's program itself. It passes each input to its parent process instead.
 final class ClusterPlayer: OrderPlayer {
     /// What a forked copy sends to its parent.
     private enum Reply<Answer: Codable>: Codable {
@@ -39,7 +39,8 @@ final class ClusterPlayer: OrderPlayer {
 
         /// Like ``PuzzleGame/play(_:)``, but a failure of the learner's program counts as a broken rule.
         ///
-        /// - Throws: Also if the program's run was aborted, because that does not count as a broken rule.
+        /// - Throws: If the choice cannot be played, or if the program's run was aborted. An aborted run does not
+        ///   break a rule.
         @discardableResult
         func play(_ choice: Puzzle.Choice) throws(PuzzleError) -> String? {
             let failure = try run { [game] in try await game.play(choice) }
@@ -51,7 +52,7 @@ final class ClusterPlayer: OrderPlayer {
             return failure
         }
 
-        /// Plays `plan` from the position that it starts at.
+        /// Plays `plan` from its starting position.
         func play(_ plan: Plan, isKnown: (Position) -> Bool) throws(PuzzleError) -> Plan.Outcome {
             try plan.playFromStart(isKnown: isKnown) {
                 (choice: Puzzle.Choice) throws(PuzzleError) -> Position in
@@ -72,9 +73,9 @@ final class ClusterPlayer: OrderPlayer {
     private let isSafe: Bool
     private let program: ControllerProgram?
     private let boot: () throws -> Search.Stage
-    /// Nil unless this process is a forked copy.
+    /// Sends a question to the parent process. Nil unless this process is a forked copy.
     private let askParent = Locked<ProcessCopy.Ask?>(nil)
-    /// A puzzle that has begun, and in which no choice has been made.
+    /// A puzzle that has been set up, but in which no choice has been made yet.
     private var unplayed: RunningPuzzle?
 
     init(

@@ -1,8 +1,8 @@
 import API
 
-/// A hash of objects that ignores what differs between two orders with the same effect.
+/// A hash of objects. It omits incidental details, so that two orders with the same effect get the same hash.
 ///
-/// Timestamps, resourceVersions and `managedFields` are left out. A UID counts by the order of its
+/// Timestamps, resourceVersions and `managedFields` are left out. UIDs are numbered in order of
 /// first appearance, so a new object with an old object's name still differs from the old object.
 ///
 /// The value differs from one run of Kubarium to the next, so it must never be shown or stored.

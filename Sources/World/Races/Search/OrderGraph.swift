@@ -40,7 +40,7 @@ struct OrderGraph {
     private var nodes: [Node] = []
     /// The index of each node, by the fingerprint of its position.
     private var indices: [Int: Int] = [:]
-    /// The untried choices, indexed by the number of deviations of the resulting order.
+    /// The untried choices, grouped by the number of deviations in an order that makes the choice.
     private var untried: [[UntriedChoice]] = []
     private var brokenNodes: [Int] = []
     private let lengthLimit: Int
@@ -48,8 +48,8 @@ struct OrderGraph {
 
     /// - Parameters:
     ///   - lengthLimit: Only orders with at most this many choices are of interest.
-    ///   - choosesRandomly: Whether a seeded random draw chooses among orders with equally many deviations, so that a few
-    ///     orders already reach early and late positions. Otherwise early positions come first.
+    ///   - choosesRandomly: Whether to choose randomly (with a seed) among orders with equally many deviations, so that
+    ///     even a few orders cover both early and late positions. Otherwise early positions come first.
     init(start: Position, lengthLimit: Int = .max, choosesRandomly: Bool = false) {
         self.lengthLimit = lengthLimit
         self.choosesRandomly = choosesRandomly
@@ -66,7 +66,7 @@ struct OrderGraph {
         let next = untried.lazy.compactMap { choices -> UntriedChoice? in
             let candidates = choices.indices.lazy.map { choices[($0 + draw) % choices.count] }
                 .filter { nodes[$0.node].distance < longest }
-            // A situation's commands are what it tests, so try them first at every position.
+            // The purpose of a situation is to test its commands, so try commands first at every position.
             let command = choosesRandomly ? candidates.first { $0.choice.action == nil } : nil
             return command ?? candidates.first
         }.first

@@ -9,7 +9,7 @@ protocol OrderPlayer {
 
     /// Plays the next plans of `graph`: at least one, and at most `limit`.
     ///
-    /// Each outcome belongs to the plan that `graph` would propose after adding the earlier outcomes.
+    /// Each outcome corresponds to the plan that `graph` would propose after the earlier outcomes have been added.
     func playNext(of graph: OrderGraph, limit: Int) throws(PuzzleError) -> [Plan.Outcome]
 
     /// Plays `order` until a rule breaks. A choice that is not possible is left out.

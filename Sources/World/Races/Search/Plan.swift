@@ -2,11 +2,11 @@ import API
 
 /// What a search knows of one moment of a puzzle.
 struct Position: Codable, Sendable {
-    /// Equal for two positions that allow the same choices, with the same results.
+    /// A hash of the position. Two positions have equal hashes if they allow the same choices with the same results.
     var fingerprint: Int
     var choices: Choices
     var isBroken: Bool
-    /// The number of objects without a generated name, plus their desired replicas.
+    /// The number of objects without a generated name, plus the desired replicas of all objects.
     var size = 0
     /// The error message if the last choice was a command that failed.
     var commandFailure: String?
@@ -24,13 +24,13 @@ struct Position: Codable, Sendable {
 /// When a move is skipped in favour of another, it stays postponed for some choices. One deviation is
 /// therefore enough to keep a cache stale while its actor makes several moves.
 ///
-/// A fault or an early command does most harm while the cache is stale. So for some choices after it,
-/// an actor receives an event only when it has no other work.
+/// A fault or an early command does the most harm while the cache is stale. For a few choices after either one, an
+/// actor therefore receives an event only when it has no other work.
 struct ChoicePolicy: Codable, Sendable {
     private var postponed: [Puzzle.Choice] = []
     /// After this many choices the postponed moves are made, so that no event is delayed forever.
     private var remainingDelay = 0
-    /// For how many more choices work is preferred to events.
+    /// The number of remaining choices during which an actor does pending work before it receives events.
     private var remainingHaste = 0
 
     /// Whether the delivery of an event is postponed.
@@ -41,7 +41,7 @@ struct ChoicePolicy: Codable, Sendable {
     /// Returns the choice that is not a deviation; nil if only faults are possible.
     func ordinaryChoice(among choices: Choices) -> Puzzle.Choice? { ranking(choices).first }
 
-    /// Returns the policy after `choice` was taken among `choices`.
+    /// Returns the updated policy after `choice` has been picked from `choices`.
     func after(_ choice: Puzzle.Choice, among choices: Choices) -> ChoicePolicy {
         var next = self
         let ranking = ranking(choices)
@@ -69,7 +69,7 @@ struct ChoicePolicy: Codable, Sendable {
     }
 }
 
-/// One order to try: a known beginning, one untried choice, and then ordinary choices.
+/// One order to try: a prefix of known choices, one untried choice, and then ordinary choices.
 struct Plan: Sendable {
     /// One choice after the `prefix`, and the position that follows it.
     struct Step: Codable, Sendable {
@@ -95,7 +95,7 @@ struct Plan: Sendable {
     /// The most choices to play after the `prefix`.
     var choiceLimit: Int
 
-    /// Plays from `start` until a rule breaks, nothing is left to do, or the position `isKnown`.
+    /// Plays from `start` until a rule breaks, nothing is left to do, or `isKnown` returns true for a position.
     ///
     /// - Parameter play: Makes one choice, and returns the new position.
     func playFromStart<Failure>(
@@ -114,7 +114,7 @@ struct Plan: Sendable {
             outcome.steps.append(Step(choice: choice, position: position, policy: policy))
             if position.isBroken || isKnown(position) { break }
             next = policy.ordinaryChoice(among: position.choices)
-            // Moves do not update `size`, or an actor that creates forever would raise its own limit.
+            // Keep `size` after a move. Otherwise an actor that creates objects forever would raise its own limit.
             if !isMove { size = position.size }
             outcome.isEndless =
                 outcome.movesInRow >= Defaults.movesToRest + Defaults.movesPerObject * size

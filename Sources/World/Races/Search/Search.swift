@@ -6,7 +6,7 @@ import Phrases
 /// `OrderGraph` chooses the orders, and an `OrderPlayer` plays them. The search is limited by a
 /// number of orders, not by time, so the result is the same on every computer.
 package struct Search {
-    /// A cluster that has just booted. Every stage of one search must be the same.
+    /// A freshly booted cluster. All stages of one search must be identical.
     package struct Stage {
         let cluster: Cluster
         let race: Race
@@ -88,15 +88,15 @@ package struct Search {
         return result
     }
 
-    /// Plays `order` alone. Returns the failure at the first choice that breaks a rule, if any does.
+    /// Plays only `order`, without searching. Returns the failure at the first choice that breaks a rule, or nil.
     package func play(_ order: [Puzzle.Choice]) throws(PuzzleError) -> SearchResult.Failure? {
         defer { player.shutDown() }
         return try player.narrate(order).failure
     }
 
-    /// Removes each choice of the failing order, from the last to the first, if the rest still fails.
+    /// Tries removing each choice of the failing order, last to first, and keeps the removal if the order still fails.
     ///
-    /// The search uses this if it has reached its limit before it has tried all shorter orders.
+    /// The search calls this method if it reaches its limit before it has tried all shorter orders.
     private func dropNeedlessChoices(in result: inout SearchResult) throws(PuzzleError) {
         for index in (result.failure?.order ?? []).indices.reversed() {
             guard var order = result.failure?.order, index < order.count else { continue }
@@ -106,8 +106,8 @@ package struct Search {
         }
     }
 
-    /// Throws if a command has failed in every order, because the rules might then hold only because
-    /// the command had no effect. Failing in some orders is normal: a pod may not exist yet.
+    /// Throws if a command has failed in every order. In that case, the rules may hold merely because the command had
+    /// no effect. A failure in only some orders is normal; for example, a pod may not exist yet.
     private func requireSuccess(of commands: [Plan.Step]) throws(PuzzleError) {
         let succeeded = Set(commands.filter { $0.position.commandFailure == nil }.map(\.choice))
         guard let step = commands.first(where: { !succeeded.contains($0.choice) }) else { return }

@@ -12,11 +12,11 @@ package struct SearchResult: Sendable {
 
     /// The number of orders that were played.
     package private(set) var orders = 0
-    /// How many of them have each kind of fault.
+    /// For each kind of fault, the number of played orders that included it.
     private(set) var faults: [Fault: Int] = [:]
     var hasLateEvent = false
-    /// Whether the search was complete: no order breaks a rule, or none is shorter than
-    /// ``failure``.
+    /// Whether the search was complete. If so, ``failure`` is a shortest order that breaks a rule, and is nil only if
+    /// no order breaks one.
     package internal(set) var hasTriedAll = false
     /// The shortest order found that breaks a rule.
     package internal(set) var failure: Failure?

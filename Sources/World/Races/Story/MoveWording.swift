@@ -30,7 +30,7 @@ enum MoveWording {
             ? outcome + Phrase(", but the answer is lost", "，但响应丢失了") : outcome
     }
 
-    /// The API server's message, in fewer words for the conflicts whose text fills several lines.
+    /// Returns the API server's message. Conflict messages that would fill several lines are shortened.
     private static func reason(in status: Status) -> Phrase {
         if status.message.contains("the object has been modified")
             || status.message.contains("the ResourceVersion in the precondition")

@@ -4,11 +4,11 @@ import Phrases
 import Scheduler
 import Simulation
 
-/// What one move has done, in words that follow the actor's name.
+/// A description of one move, as text that follows the actor's name.
 struct MoveAccount {
-    /// Such as "has created pod/web-7x9p6".
+    /// What the actor did, such as "has created pod/web-7x9p6".
     var deed: Phrase
-    /// Whole sentences, such as "Its queue is empty."
+    /// Whole sentences about what comes next, such as "Its queue is empty."
     var outlook: Phrase = ""
 
     var text: Phrase { deed + (outlook.isEmpty ? Phrase(".", "。") : Phrase(". ", "。")) + outlook }
@@ -176,7 +176,7 @@ struct Narrator {
                     "它的队列里仍然是：\(keys.joined(separator: "、"))。")
             return MoveAccount(deed: news, outlook: outlook)
         }
-        // Add the kind if a key has the event's name but another kind, as in "queues service/web".
+        // If a key has the same name as the event's object but another kind, show the kind, as in "queues service/web".
         let heardKind = ResourceCatalog.shared.resource(lane.resource)?.kind
         let names = added.map { key in
             key.name == heardName && key.kind != (heardKind ?? key.kind)
@@ -193,7 +193,7 @@ struct Narrator {
 
     // MARK: - Crashing
 
-    /// Describes a crash. Read it before the crash, because it names the write that is lost.
+    /// Describes a crash. Read this property before the crash, because the text names the write that will be lost.
     var accountOfCrash: MoveAccount {
         MoveAccount(
             deed: MoveWording.crash(before: nextWrite),

@@ -3,7 +3,7 @@ import Encoding
 import Phrases
 
 extension Remark {
-    /// The remark on its own, in words that follow the actor's name.
+    /// The remark as a predicate that can follow the actor's name without any other text.
     var note: Phrase {
         switch self {
         case .pods(let found, let wanted):

@@ -2,18 +2,18 @@ import API
 import Client
 import Phrases
 
-/// A write of an actor in words, before and after it is sent.
+/// Describes an actor's write in two ways: before the write is sent, and after.
 struct WriteWording {
-    /// Such as "create a pod".
+    /// The write before it is sent, such as "create a pod".
     let intent: Phrase
-    /// Such as "has created pod/web-7x9p6".
+    /// The write after it is sent, such as "has created pod/web-7x9p6".
     let deed: Phrase
 
     /// - Parameters:
     ///   - write: The request.
     ///   - cached: The object as the actor's cache has it.
     ///   - answer: The object that the API server has returned; it has a generated name.
-    ///   - isKubelet: Whether the actor is a kubelet, which removes a pod only after it has stopped it.
+    ///   - isKubelet: Whether the actor is a kubelet, which deletes a pod only after stopping it.
     init(_ write: RaceActor.Write, cached: Value?, answer: Value?, isKubelet: Bool) {
         let info = write.info
         let body = write.body
@@ -61,7 +61,7 @@ struct WriteWording {
         }
     }
 
-    /// Whether `write` adds a finalizer, or removes one; nil if the write is not about finalizers.
+    /// Returns true if `write` adds a finalizer, false if it removes one, and nil if it does not change finalizers.
     private static func setsFinalizer(_ write: RaceActor.Write, cached: Value?) -> Bool? {
         let metadata = write.body["metadata"]
         let after = metadata["finalizers"].array?.count ?? 0
@@ -78,8 +78,8 @@ struct WriteWording {
         self.deed = deed
     }
 
-    /// Builds both phrases from an English verb, its past participle and object, and the Chinese
-    /// words.
+    /// Builds both phrases from an English verb, the verb's past participle, the verb's object, and the Chinese verb
+    /// and object.
     private init(
         _ verb: String, _ participle: String, _ object: String, _ chineseVerb: String,
         _ chineseObject: String
@@ -91,7 +91,7 @@ struct WriteWording {
 }
 
 extension GroupVersionResource {
-    /// `pod` for `pods`. A custom resource keeps its plural name, which kubectl also accepts.
+    /// The singular name, such as `pod` for `pods`. A custom resource keeps its plural, which kubectl also accepts.
     var singular: String { ResourceCatalog.shared.resource(self)?.kind.lowercased() ?? resource }
 
     /// Like ``singular``, but a custom resource gets the kind of `object`.

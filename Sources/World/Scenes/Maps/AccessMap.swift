@@ -6,24 +6,24 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// The scene `access`: how a program in a pod reaches the API server, by itself or through an ambassador.
+/// The scene `access`: how a program in a pod reaches the API server, either directly or through an ambassador.
 struct AccessMap {
     private let maker: SceneMaker
     private let pod: Item
-    /// Has the containers' variables and mounts, which only the terminal shows in this scene.
+    /// The containers' variables and mounts. In this scene, only the terminal shows them.
     private let contents: PodMap
-    /// The last attempt of a typed command in the pod.
+    /// The last call that a typed command attempted from the pod.
     private let call: Exchange?
-    /// Whether a later command has changed an object or connected to the pod. The page then hides the call's result.
+    /// Whether a later command has changed an object or connected to the pod. If so, the page hides the call's result.
     private let isCallOutdated: Bool
-    /// The last connection to the pod's address, if no program listened there and nothing has been changed since.
+    /// The last connection to the pod's address, if nothing was listening there and nothing has changed since then.
     private let refusal: (exchange: Exchange, dialled: PodNetwork.Endpoint)?
-    /// Nil if the pod has no ambassador, or if the call bypassed it. `socket` is nil while the ambassador is not running.
+    /// The pod's ambassador; nil if the pod has none, or the call bypassed it. `socket` is nil while it is not running.
     private let ambassador: (name: String, socket: PodNetwork.Endpoint?)?
     /// The names of the containers that are not running.
     private let stopped: [String]
     private let hasAccount: Bool
-    /// The program that talks to the API server.
+    /// The position of the program that talks to the API server.
     private let caller = Rect(380, 132, 140, 80)
 
     private static let application = Rect(34, 132, 120, 80)
@@ -96,7 +96,7 @@ struct AccessMap {
     private var fromServer: Path { Path(certificate.left, check.right) }
     private var toServer: Path { Path(caller.right.moved(y: -20), gate(0).left) }
 
-    /// From the last gate that the request has reached, back to the application.
+    /// The path of the response, from the last gate that the request reached back to the application.
     private var answer: [Path] {
         let start = isTokenRefused ? gate(0).left.moved(y: 20) : gate(1).left
         let end = caller.right.moved(y: 24)
@@ -202,7 +202,7 @@ struct AccessMap {
         ] + (hasAccount || call != nil ? outside : [.pageOnly(outside)])
     }
 
-    /// The page shows an outdated call as not yet made. The terminal always describes its result.
+    /// The current shapes. The page shows an outdated call as not yet made, but the terminal shows its result.
     private var present: [Shape] {
         isCallOutdated ? [.pageOnly(shapes(.begun))] + shapes(.over).terminalOnly : shapes(.over)
     }
@@ -484,7 +484,7 @@ struct AccessMap {
 }
 
 extension Exchange {
-    /// Whether it has written an object. `kubectl exec` and `kubectl auth can-i` do not count.
+    /// Whether the exchange wrote an object. `kubectl exec` and `kubectl auth can-i` are not considered writes.
     fileprivate var changesObjects: Bool {
         requests.contains { request in
             let resource = request.effect.resource

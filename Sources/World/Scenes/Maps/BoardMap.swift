@@ -2,7 +2,7 @@ import Diagnosis
 import Phrases
 import Races
 
-/// The scene `loop` during a race. A click on an event or a button types the command of its move.
+/// The scene `loop` during a race. A click on an event or a button types the command for the corresponding move.
 ///
 /// ```
 ///   [ rule                                                            ]
@@ -22,17 +22,17 @@ struct BoardMap {
     private static let serverWidth = 244
     private static let actorWidth = 400
     private static let headingHeight = 34
-    /// The heights of a row with one line and with two, including the space below it.
+    /// The heights of a one-line row and a two-line row, including the space below the row.
     private static let lowRow = 25
     private static let highRow = 44
     private static let noteHeight = 17
-    /// A note is wrapped at this width. Unit: columns.
+    /// The width in columns at which a note is wrapped.
     private static let noteColumns = 62
-    /// Two events of this length fit side by side on a wire. Unit: columns.
+    /// Two events are shown side by side on a wire only if each is at most this many columns wide.
     private static let pairColumns = 17
     private static let wirePitch = 34
     private static let buttonPitch = 32
-    /// The most keys that are shown of one queue.
+    /// The maximum number of keys that are shown for one queue.
     private static let keysMax = 2
     /// The most keys that the terminal lists for all actors together.
     private static let listedKeys = 10
@@ -61,7 +61,7 @@ struct BoardMap {
                 Self.wirePitch * ($0.watches.count + 1))
         }
         actorHeight = max((Scene.height - Self.margin - top - gaps) / count, needs.max() ?? 0)
-        // The API server leaves room for the machines, as far as its buttons and all wires allow.
+        // Shorten the API server's frame to make room for the machines, but keep space for its buttons and all wires.
         let whole = actorHeight * count + gaps
         let wires = Self.wirePitch * ((reading.actors.last?.watches.count ?? 0) + 1)
         let height = max(
@@ -169,7 +169,7 @@ struct BoardMap {
         return count == 0 ? 0 : gap + headingHeight + highRow * count + 2
     }
 
-    /// A frame that lists `content`, and keeps the height `spared` free at its bottom.
+    /// Returns a frame that lists `content`, with an empty area of height `spared` at the bottom.
     private func frame(
         _ id: String, _ title: Phrase, _ content: [Row], limit: Int = .max, in box: Rect,
         sparing spared: Int = 0
@@ -181,8 +181,8 @@ struct BoardMap {
         return Shape(.frame, id, box, title).holding([rows])
     }
 
-    /// Places as many of `rows` as fit into `room`, with two lines each if there is room for that.
-    /// If some do not fit, those that are out of date come first.
+    /// Places as many of `rows` as fit into `room`, with two lines per row if there is space. If some rows must be left
+    /// out, outdated rows are placed first.
     private func rows(_ rows: [Row], of owner: String, in room: Rect, limit: Int = .max) -> Shape {
         let pitch = rows.count * Self.highRow <= room.height ? Self.highRow : Self.lowRow
         let fitting =
@@ -205,7 +205,7 @@ struct BoardMap {
         return .atMost(limit, of: shapes)
     }
 
-    /// A pod has its hexagon at the left, as on the other maps.
+    /// Draws a row. A pod's row has a hexagon at the left, as on the other maps.
     private func shapes(of row: Row, id: String, in box: Rect) -> [Shape] {
         let state: Shape.State =
             switch row.freshness {
@@ -243,7 +243,7 @@ struct BoardMap {
         headingHeight + lowRow + noteHeight * notes(of: actor).count + 2
     }
 
-    /// Names the safeguards that `actors` lack, or else those that they have got back.
+    /// Names the safeguards that `actors` lack, or else the safeguards that have been restored.
     private static func safeguards(of actors: [Board.Belief]) -> (text: Phrase, isInPlace: Bool)? {
         let removed = Set(actors.flatMap(\.removedSafeguards)).sorted().joined(separator: ", ")
         let restored = Set(actors.flatMap(\.restoredSafeguards)).sorted().joined(separator: ", ")
@@ -311,7 +311,7 @@ struct BoardMap {
         ] + actor.belief.notes.map { .line($0) }
     }
 
-    /// The actor's name and its buttons. "Step" is always there, and is grey while it would do nothing.
+    /// The actor's name and its buttons. "Step" is always there, and is grey when the actor has nothing to do.
     private func heading(of actor: Actor, in box: Rect) -> [Shape] {
         let name = actor.belief.name
         let title = Phrase(
@@ -363,7 +363,7 @@ struct BoardMap {
 
     // MARK: - What is on its way
 
-    /// One wire for each watch, and below them one for the next write.
+    /// Returns one wire for each watch, and a wire for the next write below the others.
     private func wires(of actor: Actor, to box: Rect, isFirst: Bool) -> [Shape] {
         let count = actor.watches.count + 1
         let bottom = min(box.maxY, server.maxY)
@@ -389,8 +389,8 @@ struct BoardMap {
         return shapes + [.pageOnly(headings)]
     }
 
-    /// The oldest event is nearest to the actor, and only it can be delivered. A second one is spelled
-    /// out if both are short and no third one waits; otherwise the later events are counted.
+    /// Draws a watch's events. Only the oldest event, nearest to the actor, can be delivered. If there are exactly two
+    /// short events, both are shown in full. Otherwise, the events after the oldest are shown as a count.
     private static func shapes(of watch: BoardReading.Watch, by name: String, along lane: Rect)
         -> [Shape]
     {

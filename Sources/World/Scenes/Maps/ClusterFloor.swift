@@ -1,13 +1,13 @@
-/// The fixed places of the map `cluster`.
+/// The fixed layout of the map `cluster`.
 ///
 /// ```
 ///  controller manager  scheduler │ what you asked for
 ///  API server with its gates ▶ etcd │ node      node
 ///  you ─────────────────────────────▶ Services lie across the nodes
 /// ```
-/// While the control plane is folded, the objects and the nodes take its room.
+/// While the control plane is folded away, the objects and the nodes use the freed space.
 struct ClusterFloor {
-    /// The places in one node.
+    /// The layout of one node.
     struct Room {
         let box: Rect
         let title: Rect
@@ -24,7 +24,8 @@ struct ClusterFloor {
         var capacity: Int { columns * rows }
         var isWide: Bool { !isSmall && box.width > 200 }
 
-        /// The place of the pod at `index` among `count`. Fewer pods than a row holds get more room for their names.
+        /// The position of the pod at `index` among `count` pods. If the pods do not fill one row,
+        /// each pod gets more room for its name.
         func slot(_ index: Int, of count: Int) -> Rect {
             let cell = pods.cell(
                 index, columns: min(columns, max(count, isSmall ? 1 : 2)),
@@ -32,11 +33,11 @@ struct ClusterFloor {
             guard count <= columns, rows > 1 else {
                 return Rect(cell.x + 1, cell.y, cell.width - 3, isSmall ? 24 : 34)
             }
-            // A single row has the height of all rows.
+            // If the pods fit in one row, that row can use the full height of the area.
             return Rect(cell.x + 1, cell.y + 24, cell.width - 3, 46)
         }
 
-        /// From the API server to the kubelet, or back.
+        /// The path from the API server to the kubelet, or back.
         func way(isUp: Bool) -> Path {
             let exit = ClusterFloor.server.bottom.moved(x: 110)
             let end = kubelet.top
@@ -56,9 +57,9 @@ struct ClusterFloor {
     static let tray = Rect(249, 58, 174, 62)
     static let server = Rect(16, 200, 324, 72)
     static let etcd = Rect(366, 200, 62, 72)
-    /// The x coordinate at which the wire to the nodes runs up.
+    /// The x coordinate of the vertical part of the wire to the nodes.
     static let trunk = 444
-    /// The y coordinate at which the wire to the nodes branches.
+    /// The y coordinate at which the wire to the nodes splits into branches.
     static let bus = 98
     /// The y coordinate of the first row of nodes.
     static let nodesTop = 116
@@ -66,7 +67,7 @@ struct ClusterFloor {
     static let roomsMax = 10
     /// The most Services that are drawn.
     static let barsMax = 3
-    /// The most pods without a node that are drawn.
+    /// The maximum number of unscheduled pods that are drawn.
     static let waitingMax = 2
 
     static func gate(_ index: Int) -> Rect {
@@ -78,10 +79,10 @@ struct ClusterFloor {
             index, columns: 2, height: 26, gap: 4)
     }
 
-    /// From the user into the API server.
+    /// The path from the user into the API server.
     static let entrance = Path(user.top, Point(user.top.x, server.maxY))
 
-    /// From the user along the gates to the gate `index`. Index 4 is behind the last gate.
+    /// The path from the user along the gates to the gate `index`. Index 4 is past the last gate.
     static func entrance(toGate index: Int) -> Path {
         let end = Point(index < 4 ? gate(index).centre.x : server.maxX - 4, gate(0).maxY + 4)
         return Path(user.top, Point(user.top.x, end.y), end)
@@ -89,11 +90,11 @@ struct ClusterFloor {
 
     static let toStore = Path(Point(server.maxX, gate(0).centre.y), Point(etcd.x, gate(0).centre.y))
 
-    /// From the user past the API server to etcd.
+    /// The direct path from the user to etcd, bypassing the API server.
     static let bypass = Path(
         user.right.moved(y: -8), Point(etcd.centre.x, user.centre.y - 8), etcd.bottom)
 
-    /// Between the API server and the scheduler or the controller manager, which gets watch events and sends writes.
+    /// The path for watch events or writes between the API server and the scheduler or the controller manager.
     static func way(ofScheduler: Bool, isWrite: Bool) -> Path {
         let x = ofScheduler ? (isWrite ? 322 : 268) : (isWrite ? 170 : 80)
         let top = Point(x, manager.maxY)
@@ -102,14 +103,14 @@ struct ClusterFloor {
     }
 
     let isFolded: Bool
-    /// The frame of the objects that the user has asked for.
+    /// The rectangle around the user's requested objects.
     let wishes: Rect
     let rooms: [Room]
-    /// A connection that passes no Service runs at this y.
+    /// The y coordinate of the line for connections that do not pass through a Service.
     let lane: Int
     private let bars: Rect
 
-    /// All nodes are equally large, however many pods they have.
+    /// All nodes have the same size, regardless of how many pods they have.
     init(nodes: Int, services: Int, isFolded: Bool) {
         self.isFolded = isFolded
         wishes = isFolded ? Rect(8, 6, 944, 82) : Rect(456, 8, 496, 72)

@@ -5,7 +5,7 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// What travels between the user, the Services and the pods of the map `cluster`.
+/// The traffic between the user, the Services and the pods in the map `cluster`.
 extension ClusterMap {
     /// The most connections of one command that a film shows.
     private static let connectionsMax = 6
@@ -34,7 +34,7 @@ extension ClusterMap {
         } + others.map { bar(of: $0, in: .zero, census) }
     }
 
-    /// The Services that have a bar: those that commands have used last.
+    /// Returns the Services that get a bar. The most recently used Services are chosen.
     private func bars(in census: Census) -> [Item] {
         let all = Self.services(in: census)
         return Self.order(byRanks: all.map { rank($0.subject) })
@@ -86,7 +86,8 @@ extension ClusterMap {
 
     // MARK: - Ways
 
-    /// From a pod down to `y`: below its name, or beside it if another pod stands below.
+    /// Returns the line from `pod` down to `y`. The line starts below the pod's name. If another pod is in the way, the
+    /// line runs beside the pods instead.
     private static func tail(of pod: Shape, among placed: [PodsShape], to y: Int) -> [Point] {
         let box = pod.box
         let isCovered = placed.contains {
@@ -156,7 +157,7 @@ extension ClusterMap {
         let end: [Point] =
             receiver.map { Array(Self.tail(of: $0.shape, among: placed, to: y).reversed()) }
             ?? [start[start.count - 1].moved(x: 14)]
-        // A connection enters the bar with the Service's address, and leaves it with the pod's.
+        // A connection has the Service's address when it enters the bar, and the pod's address when it leaves.
         let legs: [Path] =
             bar == nil ? [Path(start + end)] : [Path(start)] + (receiver == nil ? [] : [Path(end)])
         let address = receiver == nil ? sent.dialled : delivered.target
@@ -187,7 +188,7 @@ extension ClusterMap {
             details: ServiceMap.details(of: sent))
     }
 
-    /// The calls of `etcdctl`, which do not pass the API server.
+    /// The calls of `etcdctl`, which bypass the API server.
     func hops(ofCalls calls: [EtcdCall]) -> [Hop] {
         calls.suffix(2).map { call in
             Hop(

@@ -55,7 +55,7 @@ extension ClusterMap {
     }
 
     func controlPlane(on machines: [String]) -> [Shape] {
-        // Each further node of the control plane shows as an edge behind the first.
+        // Each additional control-plane node appears as an offset frame behind the first.
         let frames = (0..<min(max(machines.count, 1), 3)).reversed().map { depth in
             let box = Floor.controlPlane
             return Shape(

@@ -7,20 +7,20 @@ import Simulation
 /// The film of the map `cluster`: each step of the `Plot` becomes a watch event and a write.
 extension ClusterMap {
     private static let passed = Array(repeating: Shape.State.good, count: gates.count)
-    /// Where a request comes to rest: beside the user's wire.
+    /// The point where a request's animation ends, beside the user's wire.
     private static let requestRest = Point(196, 328)
-    /// Where a write comes to rest: above the wire to etcd.
+    /// The point where a write's animation ends, above the wire to etcd.
     private static let storeRest = Point(330, 156)
 
     func film(showsLaterRead: Bool = true) -> Film? {
         let exchanges = maker.exchanges.filter { $0.command >= maker.filmStart }
-        // A connection or a call to etcd after the last change begins a film of its own.
+        // A connection or an etcd call that follows the last change starts a separate film.
         let calls = floor.isFolded ? [] : EtcdCall.latest(in: maker.cluster.simulation.trail)
         let connections = exchanges.filter(Self.isConnection)
         let begin = [plot.start, connections.last?.command, calls.last?.command].compactMap(\.self)
             .max()
         let steps = begin == plot.start ? plot.steps : []
-        // Of the requests that have written nothing, the film shows the refused ones and the latest read.
+        // Of the requests that wrote nothing, the film shows only refused requests and the latest read.
         let writers = Set(
             steps.filter { $0.actor == .user }.flatMap(\.entries).compactMap(\.command))
         let own = exchanges.filter { $0.command >= begin ?? 0 }
@@ -85,7 +85,7 @@ extension ClusterMap {
         let effect = request.effect
         let refusal = exchange.isRefused ? effect.refusedBy : nil
         let reached = refusal.flatMap(Effect.Station.allCases.firstIndex) ?? Self.gates.count
-        // Only writes pass admission and validation.
+        // Only writes go through admission and validation, so those gates are faint for a read.
         let verdicts =
             (0..<reached).map { $0 < 2 || request.isWrite ? Shape.State.good : .faint } + [.bad]
         let legs =
@@ -111,7 +111,7 @@ extension ClusterMap {
         ]
     }
 
-    /// Whether a request that has passed the gates has failed at etcd, and not at a rule such as a disruption budget.
+    /// Whether a request that passed the gates failed at etcd. False if a rule such as a disruption budget refused it.
     private static func isOfStore(_ request: Effect.Request) -> Bool {
         [404, 409].contains(request.status) || request.status >= 500
     }
@@ -249,7 +249,7 @@ extension ClusterMap {
         ]
     }
 
-    /// A typed write passes the gates, and then lands in etcd.
+    /// Animates a write from a typed command. The write passes the gates and then reaches etcd.
     private func typed(
         _ step: Plot.Step, _ details: [String], from before: Census, to after: Census
     ) -> [Hop] {
@@ -291,7 +291,7 @@ extension ClusterMap {
         ]
     }
 
-    /// From the kubelet through the runtime to the pod.
+    /// The hop that starts a pod, from the kubelet through the runtime to the pod.
     private func start(_ step: Plot.Step, _ census: Census, lit kubelets: [String]) -> Hop {
         let shapes = shapes(of: census).forPage
         let ids = step.writes.map(\.subject.argument)

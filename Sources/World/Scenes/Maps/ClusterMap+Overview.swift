@@ -3,9 +3,9 @@ import Diagnosis
 import Phrases
 import Simulation
 
-/// The film of the map while its control plane is folded. It names no component, and leaves out watch events.
+/// The film of the map while its control plane is folded. This film omits component names and watch events.
 extension ClusterMap {
-    /// Nil for a step that changes neither a card nor a pod.
+    /// Returns the hop for `step`, or nil if the step changes neither a card nor a pod.
     func plainHop(of step: Plot.Step, from before: Census, to after: Census) -> Hop? {
         if step.actor != .user, step.kind == EndpointSlice.kind {
             return endpointsHop(of: step, from: before, to: after)
@@ -22,7 +22,7 @@ extension ClusterMap {
         if step.actor == .user, step.kind == Pod.kind,
             let pod = ids.first.flatMap({ box($0, in: old) })
         {
-            // A command that changes or deletes a pod goes to that pod, and not to its owner's card.
+            // A command that changes or deletes a pod is animated towards that pod, and not towards its owner's card.
             let way = Path(from: start, to: pod.centre.moved(x: -22))
             flights = [Flight([way], step.objects, cargo: step.verb).marked(at: nil)]
         } else if step.actor == .user {
@@ -43,7 +43,7 @@ extension ClusterMap {
             flights: flights, lit: ids + ids.map { "wish " + $0 }, details: step.details)
     }
 
-    /// Nil if every Service leads to the same pods as before.
+    /// Returns the hop for an endpoint change, or nil if every Service leads to the same pods as before.
     private func endpointsHop(of step: Plot.Step, from before: Census, to after: Census) -> Hop? {
         func ready(_ service: Item, _ census: Census) -> [Value?] {
             census.endpoints(of: service).filter(\.isReadyEndpoint).map { $0["addresses"] }

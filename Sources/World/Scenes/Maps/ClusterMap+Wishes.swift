@@ -5,13 +5,13 @@ import Simulation
 
 /// The top of the map `cluster`: a card for each object that a user has created.
 extension ClusterMap {
-    /// Order: as their cards, from left to right.
+    /// The kinds that get cards, in left-to-right order.
     static let wishedKinds: [Item.Kind] = [
         .deployment, .statefulSet, .daemonSet, .replicaSet, .replicationController, .cronJob, .job,
         .service, .ingress, .configMap, .secret, .claim,
     ]
 
-    /// The objects that belong neither to another object nor to the cluster itself.
+    /// Returns the objects that have no controller and are not part of the cluster's own infrastructure.
     static func wishes(in census: Census) -> [Item] {
         wishedKinds.flatMap(census.items).filter {
             $0.metadata.controller == nil && !$0.namespace.hasPrefix("kube-")
@@ -19,12 +19,12 @@ extension ClusterMap {
         }
     }
 
-    /// The frame, with as many cards as fit. Goals come first, and then what commands have written last.
+    /// Returns the frame with as many cards as fit. Goals come first, then the objects last written by commands.
     func band(of census: Census) -> Shape {
         let frame = floor.wishes
         let pitch = 6
         let loose = census.pods.filter { $0.owner.isEmpty && !$0.isOfSystem }
-        // A card's note reads all pods, so only the cards that may fit are made.
+        // Computing a card's note reads all pods, so create only the cards that may fit.
         var cards: [(rank: Int, make: () -> Shape)] = []
         for item in Self.wishes(in: census) {
             cards.append((rank(item.subject), { card(of: item, census) }))
@@ -40,7 +40,7 @@ extension ClusterMap {
             free -= width
             shown.append((index, card))
         }
-        // A wide font needs more than the estimate, so the cards share the room that is left.
+        // A wide font needs more than the estimated width, so distribute the remaining space among the cards.
         let extra: Int = min(20, free / max(1, shown.count))
         var x = frame.x + 8
         let placed = shown.sorted { $0.index < $1.index }.map { _, card in
@@ -57,7 +57,7 @@ extension ClusterMap {
         ).holding(placed).inTerminal(as: placed.isEmpty ? .hidden : .box)
     }
 
-    /// The page measures texts, so this is an estimate.
+    /// Estimates the card's width. Only the page can measure text exactly.
     private static func width(of card: Shape) -> Int {
         let columns = Language.allCases.flatMap {
             [

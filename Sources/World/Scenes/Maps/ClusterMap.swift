@@ -10,9 +10,9 @@ import Simulation
 struct ClusterMap {
     typealias Floor = ClusterFloor
 
-    /// What differs from hop to hop, besides the objects.
+    /// The state that changes from hop to hop, apart from the API objects.
     struct Moment {
-        /// The verdict of each gate; the gates beyond these were not reached.
+        /// The verdict of each gate that the request reached.
         var gates: [Shape.State] = []
         /// Who sends the request, if not the user.
         var client: String?
@@ -28,7 +28,7 @@ struct ClusterMap {
     /// The controllers that have a chip of their own. All others share the last chip.
     static let usualControllers = ["Deployment", "ReplicaSet", "EndpointSlice"]
 
-    /// The most pods that the terminal lists for one node, and the most Services and hops.
+    /// The terminal's limits on the number of pods per node, of Services, and of hops.
     static let terminalLimits = (pods: 16, services: 4, hops: 14)
 
     let maker: SceneMaker
@@ -37,18 +37,18 @@ struct ClusterMap {
     let present: Census
     /// The objects before the first step of the plot, and after each step.
     let frames: [Census]
-    /// The workers; and the control plane's nodes, if they run pods of the user.
+    /// The worker nodes, plus the control-plane nodes if they run the user's pods.
     let nodes: [String]
     /// The names of all nodes, including those that the map leaves out.
     private let known: Set<String>
     let components: Components
     let floor: Floor
     let palette: Palette
-    /// The objects that the open step asks for, and that do not exist yet.
+    /// The objects that the open step requires but that do not exist yet.
     let goals: [ObjectName]
     let flows: [Flow]
     private let forgotten: [ForgottenPod]
-    /// For each object, the id of the last command that has written or dialled it.
+    /// For each object, the ID of the last command that wrote the object or connected to it.
     private var uses: [History.Subject: Int] = [:]
     /// The shapes that are the same in every frame.
     private var scenery: [Shape] = []
@@ -105,7 +105,7 @@ struct ClusterMap {
         for flow in flows { uses[flow.service] = maker.reader.history.nextID }
     }
 
-    /// If not all objects fit, those with the higher rank are drawn.
+    /// Returns the object's priority. If not all objects fit, those with a higher rank are drawn.
     func rank(_ subject: History.Subject) -> Int {
         uses[subject] ?? (subject.namespace == "default" ? -1 : -2)
     }
@@ -136,13 +136,13 @@ struct ClusterMap {
         }
     }
 
-    /// Leaves out the ready pods of kube-system, and the components except in `nodes`.
-    /// Pods that are on no existing node have the key "".
+    /// Groups the pods by node, and omits the ready pods of kube-system. A control-plane pod that is not ready appears
+    /// only in the scene `nodes`. The key "" holds the pods that have no node, or whose node does not exist.
     private func podsByNode(in census: Census) -> [String: [PodMark]] {
         let stored = census.pods.filter {
             !$0.isOfSystem || $0.stage != .ready && (kind == .nodes || !$0.isComponent)
         }
-        // In a frame before its deletion, the API server still has a forgotten pod.
+        // In frames that precede the deletion, the API server still has the forgotten pod. Do not draw that pod twice.
         let unknown = forgotten.filter { pod in
             !census.pods.contains { $0.subject == pod.subject && $0.node == pod.node }
         }
@@ -151,12 +151,12 @@ struct ClusterMap {
         }
     }
 
-    /// The place of `node`. If there are more nodes than places, the rest share the last place.
+    /// Returns the room of `node`. If there are more nodes than rooms, the remaining nodes share the last room.
     func room(of node: String) -> Floor.Room? {
         nodes.firstIndex(of: node).map { floor.rooms[min($0, floor.rooms.count - 1)] }
     }
 
-    /// The id of the chip of a controller.
+    /// Returns the ID of the chip that represents `controller`.
     static func chip(of controller: String) -> String {
         "controller \(usualControllers.firstIndex(of: controller) ?? usualControllers.count)"
     }
@@ -190,7 +190,7 @@ struct ClusterMap {
             floor.isFolded
             ? [nodes] + unbound
             : [componentBoxes(at: moment, waiting: waiting), .arrow(watch), nodes]
-        // With the components, the terminal has no room for the cards.
+        // When the components are shown, the terminal has no room for the cards.
         let cards = floor.isFolded ? band(of: census) : .pageOnly([band(of: census)])
         return [.pageOnly(scenery + [user]), cards] + middle
             + [
@@ -244,7 +244,7 @@ struct ClusterMap {
 
     // MARK: - The nodes
 
-    /// The share of each node's CPU that its pods request now.
+    /// Draws the share of each node's CPU that the node's pods currently request.
     private func loads() -> [Shape] {
         guard floor.rooms[0].isWide else { return [] }
         let pods = maker.reader.lastKnown(.pod)
@@ -336,7 +336,7 @@ struct ClusterMap {
 
     /// The scene with a list of the film's hops, for the terminal, which cannot play the film.
     var sceneWithHops: Scene {
-        // In a list, the answer to a later read would look like the answer to the change.
+        // Omit a read that follows the change. In a list, the read's response would look like the result of the change.
         let film = film(showsLaterRead: plot.start == nil)
         var scene = scene(with: film)
         guard let film else { return scene }

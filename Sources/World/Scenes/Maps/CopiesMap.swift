@@ -6,14 +6,14 @@ import Machine
 import Phrases
 import Simulation
 
-/// The scene `versions` for two writers: each holds a copy of a ConfigMap in a file, and the object stands between them.
+/// The scene `versions` for two writers. It shows a ConfigMap between the two writers' local copies.
 ///
 /// ```
 ///   Alice: a.yaml      409     configmap/shop          Bob: b.yaml
 ///   price: 10        ──────✕   price: 11               price: 11
 ///   made from v509             v512                    made from v509
 /// ```
-/// A value has the colour of the writer who has changed it.
+/// Each value has the colour of the writer who changed it.
 struct CopiesMap {
     /// A writer's file as it is now.
     private struct Copy {
@@ -26,7 +26,7 @@ struct CopiesMap {
     private struct Version {
         let revision: Int64
         let data: [String: String]
-        /// The index of the writer whose file it came from.
+        /// The index of the writer whose file produced this version.
         let side: Int?
     }
 
@@ -40,11 +40,11 @@ struct CopiesMap {
     private let subject: History.Subject
     private let writers: [SceneName.Writer]
     private let accesses: [SceneMaker.Access]
-    /// Order: oldest first.
+    /// The object's versions, oldest first.
     private let versions: [Version]
     private let current: Version
 
-    /// Nil unless there are two writers, and the object is a ConfigMap that exists.
+    /// Returns nil unless there are two writers, and the object is an existing ConfigMap.
     init?(
         _ maker: SceneMaker, _ subject: History.Subject, _ accesses: [SceneMaker.Access],
         writers: [SceneName.Writer]
@@ -107,7 +107,7 @@ struct CopiesMap {
         scene.atRest = rest
     }
 
-    /// The last attempt to write the object, if it sent a writer's file and no later command names that file.
+    /// The last write attempt, if it sent a writer's file. Nil if a later command mentions that file.
     private var lastWrite: (access: SceneMaker.Access, side: Int)? {
         guard let access = accesses.last(where: { $0.course != .read }),
             let command = access.command,

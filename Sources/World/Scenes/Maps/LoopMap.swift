@@ -5,7 +5,7 @@ import Diagnosis
 import Phrases
 import Simulation
 
-/// The scene `loop`: the round from the API server through a controller's informer, queue and worker, and back.
+/// The scene `loop`: the cycle from the API server through a controller's informer, queue and worker, and back.
 struct LoopMap {
     /// The most syncs that a film shows.
     private static let syncsMax = 3
@@ -26,7 +26,7 @@ struct LoopMap {
 
     private let maker: SceneMaker
     private let subject: History.Subject
-    /// Never empty. Order: oldest first.
+    /// The syncs to show, oldest first. Never empty.
     private let syncs: [History.Entry]
     private let last: History.Reconcile
     private let chain: CausalChain
@@ -63,8 +63,8 @@ struct LoopMap {
         return item.spec["replicas"].int.map { Phrase("wants \($0)", "需要 \($0) 个") } ?? ""
     }
 
-    /// `keys` wait in the queue; nil if no running manager has the controller.
-    /// The queue and the worker hold the further shapes `queued` and `found`.
+    /// `keys` are the queue's contents, or nil if no running manager has the controller. `queued`
+    /// and `found` are extra shapes to draw inside the queue and the worker, respectively.
     private func shapes(
         of item: Item?, keys: [String]?, isPresent: Bool = false, queued: [Shape] = [],
         found: [Shape] = []
@@ -232,7 +232,7 @@ struct LoopMap {
         }
     }
 
-    /// What has caused the last sync and what it has found, and the controller's last write.
+    /// The shapes for the last sync's trigger and findings, and for the controller's last write.
     private var outcome: [Shape] {
         let trigger = HistoryText.trigger(of: syncs[syncs.count - 1], in: chain)
         let found = last.findings.filter { !$0.hasPrefix("failed: ") || last.findings.count == 1 }
@@ -247,7 +247,7 @@ struct LoopMap {
         ] + (last.awaited.map { [.link(Phrase("waits for", "等待"), Phrase($0))] } ?? [])
     }
 
-    /// The syncs since the last command that has written the object: those that wrote something, and the last.
+    /// Shows the syncs since a command last wrote the object: the first sync, and each later sync that wrote something.
     private func film() -> Film? {
         let typed = writes.last { $0.command != nil }
         let later = syncs.filter { $0.id > typed?.id ?? 0 }
@@ -324,7 +324,7 @@ struct LoopMap {
 
 /// Chooses the object and the controller of the scene `loop`.
 extension SceneMaker {
-    /// The syncs of `subject` by its own controller, which is the first one that has reported a finding.
+    /// Returns the syncs of `subject` by its own controller. The first controller to report a finding is chosen.
     func syncs(of subject: History.Subject) -> [History.Entry] {
         let all = CausalChain(reader.history).life(of: subject).filter {
             $0.reconcile?.component.hasSuffix("controller") == true

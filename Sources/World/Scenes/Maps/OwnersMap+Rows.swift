@@ -24,7 +24,7 @@ extension OwnersMap {
         Shape(wire: "to \(id)", Path(from: from.right, to: end), state)
     }
 
-    /// Pods in the rest of the row, with a wire from `owner` to the first.
+    /// Places pods in the rest of the row, with a wire from `owner` to the first pod.
     func row(
         of pods: [PodMark], after owner: Rect?, of id: String, on sheet: Sheet,
         withNodes: Bool = true
@@ -179,7 +179,7 @@ extension OwnersMap {
         ]
     }
 
-    /// The numbers of pods, with the limits of the strategy. The page shows them only during a rollout.
+    /// Shows a Deployment's pod counts and its strategy's limits. The page shows these numbers only during a rollout.
     private func limits(of item: Item, _ pods: [PodMark], in box: Rect) -> [Shape] {
         let deployment = Deployment(item.value)
         guard deployment.isRolling else { return [] }
@@ -189,7 +189,7 @@ extension OwnersMap {
         let least = wanted - deployment.maxUnavailable
         let ready = active.count { $0.stage == .ready }
         let available = item.count("availableReplicas")
-        // A strategy that was changed during the rollout can leave more pods than it allows.
+        // If the strategy changed during the rollout, there can be more pods than the strategy allows.
         let sign = active.count > most ? ">" : "≤"
         let rows = [
             Shape(
@@ -276,7 +276,7 @@ extension OwnersMap {
         return [card, .pageOnly(around)] + sheet.count(entrances.count - 1, beside: service, in: 0)
     }
 
-    /// The terminal has one link for the row: from the claim to its volume and its pods.
+    /// Draws a storage row. In the terminal, the row is a single link from the claim to its volume and its pods.
     func storage(
         _ claim: Item?, _ volume: Item?, usedBy users: [String], _ pods: [PodMark],
         on sheet: inout Sheet
@@ -332,7 +332,7 @@ extension OwnersMap {
 }
 
 extension ClusterReader {
-    /// The pods that `item` owns or sends traffic to, or that use it.
+    /// Returns the pods that `item` owns, the pods to which `item` sends traffic, or the pods that use `item`.
     func pods(of item: Item, in namespace: String) -> [Item] {
         switch item.kind {
         case .pod: [item]

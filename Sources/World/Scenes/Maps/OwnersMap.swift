@@ -3,28 +3,28 @@ import Diagnosis
 import Phrases
 import Simulation
 
-/// The scene `owners`: rows that lead from left to right, from a workload or a Service to its pods, and from a claim to its volume.
+/// The scene `owners`. Each row leads from a workload or a Service to its pods, or from a claim to its volume.
 struct OwnersMap {
     private static let workloads: [Item.Kind] = [
         .deployment, .statefulSet, .daemonSet, .replicationController, .cronJob, .job, .replicaSet,
     ]
     /// The most rows of one section on the page.
     private static let rowsMax = 5
-    /// The most rows of one section, and ReplicaSets, Jobs or pods of one owner, that the terminal lists.
+    /// The terminal's limits on rows per section, on ReplicaSets or Jobs per owner, and on pods per owner.
     static let terminalLimits = (rows: 12, children: 6, pods: 8)
-    /// The least and the most room for one row.
+    /// The minimum and maximum height of a row.
     private static let pitches = 62...92
 
     let maker: SceneMaker
     private let plot: Plot
     let namespace: String
-    /// If set, only this object and those that share a pod with it are drawn.
+    /// If set, only this object and the objects that share a pod with it are drawn.
     private let focus: (subject: History.Subject, pods: Set<String>)?
     private let present: Census
     private let frames: [Census]
     let palette: Palette
     let flows: [Flow]
-    /// The height of a row: the largest with which every frame of the film fits.
+    /// The row height, which is the largest height at which every frame of the film fits.
     private(set) var pitch = Self.pitches.lowerBound
 
     /// The most ReplicaSets or Jobs of one workload on the page.
@@ -50,7 +50,7 @@ struct OwnersMap {
             Self.pitches.upperBound, pitch + max(0, Scene.height - height) / max(1, height / pitch))
     }
 
-    /// Hands out the places of one picture, from top to bottom.
+    /// Allocates the positions in one picture, from top to bottom.
     struct Sheet {
         var y = 4
         let pitch: Int
@@ -63,7 +63,7 @@ struct OwnersMap {
             Rect(around: Point(222 + 214 * column, middle), 176, min(60, pitch - 10))
         }
 
-        /// A line that counts the `more` relatives of `item` that have no card, if there are any.
+        /// Returns an "and N more" line, where N (`more`) objects related to `item` have no card. Empty if N is 0.
         mutating func count(_ more: Int, beside item: Item, in column: Int) -> [Shape] {
             guard more > 0 else { return [] }
             defer { y += 16 }
@@ -76,7 +76,7 @@ struct OwnersMap {
             ]
         }
 
-        /// A frame around the shapes of `rows`; nil if there are none. `make` must move `y` on.
+        /// Returns a frame around the shapes of `rows`; nil if there are no rows. `make` must advance `y`.
         mutating func section<Row>(
             _ title: Phrase, _ id: String, _ rows: [Row], make: (inout Sheet, Row) -> [Shape]
         ) -> Shape? {
@@ -199,7 +199,7 @@ struct OwnersMap {
             self.storage($1.claim, $1.volume, usedBy: $1.users, pods, on: &$0)
         }?.inTerminal(as: .box, Phrase("claims and volumes", "声明和卷"))
 
-        // The terminal follows a request from the top to the bottom. Each layer has the arrow that leads to it.
+        // In the terminal, the layers are ordered along a request's path. Each layer has the arrow that leads to it.
         let layers: [(arrow: Phrase, shapes: [Shape?])] = [
             (
                 "",
@@ -249,7 +249,7 @@ struct OwnersMap {
             film: plot.start.flatMap { Film("owners \($0)", maker.typed($0), hops) })
     }
 
-    /// Nil for a write of the cluster that changes nothing in this picture.
+    /// Returns the hop for `step`, or nil if the cluster's write changes nothing in this picture.
     private func hop(of step: Plot.Step, from old: [Shape], to new: [Shape]) -> Hop? {
         guard old != new || step.actor == .user || step.writes.isEmpty else { return nil }
         let ids = step.writes.map(\.subject.argument)

@@ -5,9 +5,9 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// The scene `pod`: a line from each field of a pod to the variable or the file that has its value.
+/// The scene `pod`. It draws a line from each pod field to the variable or file that receives the field's value.
 struct PodMap {
-    /// A feed at its place.
+    /// A feed, and its position in the picture.
     private struct Line {
         let id: String
         let feed: Feed
@@ -16,20 +16,20 @@ struct PodMap {
 
     /// The most containers on the page.
     private static let containersMax = 5
-    /// The most feeds of one container on the page, and of one band in the terminal.
+    /// The maximum number of feeds shown per container on the page, and per band in the terminal.
     private static let linesMax = 10
 
     private let maker: SceneMaker
     private let pod: Item
-    /// The height of a line: the largest with which all lines fit the frame.
+    /// The line height, which is the largest height at which all lines fit the frame.
     private var pitch = 25
     private var scenery: [Shape] = []
     /// The frame of each container, with its variables, files and mounts.
     private(set) var containers: [Shape] = []
     private var lines: [Line] = []
-    /// Order: from top to bottom.
+    /// The feeds' sources and their boxes, from top to bottom.
     private var sources: [(feed: Feed, box: Rect)] = []
-    /// The last typed write that has changed the source of a feed, and the pod before that write.
+    /// The last typed write that changed a feed's source, together with the pod as it was before that write.
     private var change: (entry: History.Entry, old: Item)?
 
     init(_ maker: SceneMaker, _ pod: Item) {
@@ -78,7 +78,7 @@ struct PodMap {
             }.first
     }
 
-    /// Returns the y below the container's frame.
+    /// Places one container, and returns the y coordinate below its frame.
     private mutating func place(_ container: Value, _ process: Process?, _ all: [Feed], at top: Int)
         -> Int
     {
@@ -126,7 +126,7 @@ struct PodMap {
         return y + 2
     }
 
-    /// The title and the note of a band on the page, and its heading in the terminal.
+    /// Returns a band's title on the page, its note on the page, and its heading in the terminal.
     private static func labels(of target: Feed.Target) -> (Phrase, Phrase, Phrase) {
         switch target {
         case .variable:
@@ -169,7 +169,7 @@ struct PodMap {
             ? 0 : 1
     }
 
-    /// A source stands opposite its first target, if there is room.
+    /// Places each source at the same height as its first target, if there is room.
     private mutating func placeSources(reaching bottom: Int) {
         let usual = ["metadata.name", "spec.nodeName", "status.podIP", "status.phase"].map {
             Feed(source: $0, target: .variable, name: "")
@@ -198,7 +198,7 @@ struct PodMap {
         }
     }
 
-    /// The lines that the last change has written come first.
+    /// Formats the feed's `lines`. Lines that the last change wrote come first.
     private func text(_ lines: [String]?, of feed: Feed) -> Phrase {
         let old = change.flatMap { feed.wanted(in: $0.old) } ?? []
         let keys = (feed.wanted(in: pod) ?? []).filter { !old.contains($0) }.map {
@@ -222,11 +222,11 @@ struct PodMap {
         change.map { feed.wanted(in: $0.old) != feed.wanted(in: pod) } ?? false
     }
 
-    /// The fields and objects that the feeds come from. The terminal lists the fields, and adds
-    /// those that pods use most often.
+    /// The fields and objects that the feeds come from. The terminal lists these fields, plus the
+    /// fields that pods use most often.
     var origin: [Shape] {
         let rows = sources.map { feed, box in
-            // A resource comes with its amount: `limits.memory 1Gi / 1Mi`.
+            // A resource field is shown with its divisor, as in `limits.memory 1Gi / 1Mi`.
             let parts =
                 feed.source.wholeMatch(of: /(.*?(?:limits|requests)\.\S+) (.*)/)
                 ?? feed.source.wholeMatch(of: /([^\s:]+):? (.*)/)
@@ -268,7 +268,7 @@ struct PodMap {
         return lines.contains { $0.feed.target != .mount } ? origin : [.pageOnly(origin)]
     }
 
-    /// With `isBefore`, the files are as they were before the kubelet wrote the last change.
+    /// If `isBefore` is true, the shapes show the files as they were before the kubelet wrote the last change.
     private func shapes(isBefore: Bool = false, hasValues: (Feed) -> Bool = { _ in true })
         -> [Shape]
     {
@@ -388,7 +388,7 @@ struct PodMap {
         return Film("pod \(entry.id)", maker.typed(command), hops)
     }
 
-    /// The kubelet prepares the volumes first, and sets the variables when it starts the container.
+    /// Returns the film of the pod's start. The kubelet prepares volumes first, and sets variables at container start.
     private func filmOfStart() -> Film? {
         let fed = lines.filter { $0.feed.lines != nil }
         let hops = [false, true].compactMap { isVariable -> Hop? in
@@ -415,7 +415,7 @@ struct PodMap {
 }
 
 extension Array {
-    /// The array in parts whose elements are neighbours and have the same `key`.
+    /// Splits the array into runs of adjacent elements that have the same `key`.
     func runs(by key: (Element) -> some Equatable) -> [[Element]] {
         reduce(into: []) { runs, element in
             if runs.last?.last.map(key) == key(element) {

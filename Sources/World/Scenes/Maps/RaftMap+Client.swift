@@ -25,7 +25,7 @@ extension RaftMap {
         sides.at(state).sides.contains { $0.contains(member) && $0.count >= sides.quorum }
     }
 
-    /// Whether a member without a quorum has answered, which it can do only from its own data.
+    /// Whether the answer came from a member without a quorum, which can answer only from its local data.
     private func mayBeStale(_ call: EtcdCall) -> Bool {
         let before = group.record.entries.last { $0.historyMark <= call.command }?.state
         return call.isAnswered

@@ -6,7 +6,7 @@ import Simulation
 
 /// The film of the scene `raft`, from the `RaftRecord`.
 extension RaftMap {
-    /// A fault, or a group of messages that have one purpose and one sender or receiver.
+    /// Either one fault, or a group of messages that have the same purpose and the same sender or receiver.
     private struct Round {
         let first: RaftRecord.Entry
         var last: RaftRecord.Entry
@@ -15,7 +15,7 @@ extension RaftMap {
 
     private static let roundsMax = 24
 
-    /// The id of the last command that has caused a fault, a handover, or an entry that the picture shows.
+    /// The ID of the last command that caused a fault, a handover, or a log entry that the picture shows.
     var lastCause: Int? {
         var sent: Set<LogLine> = []
         let begins = group.record.entries.filter { entry in
@@ -32,7 +32,7 @@ extension RaftMap {
         let calls = calls
         let present = group.presentState
         guard let command = calls.last?.command ?? lastCause else { return nil }
-        // If there is only one call, show its request before the entry that it writes, and its answer after.
+        // If there is only one call, show its request before the log entry, and its answer after that entry.
         var unsent = calls.count == 1 ? calls[0] : nil
         var unanswered = EtcdCall?.none
         var hops = [Hop]()
@@ -62,12 +62,12 @@ extension RaftMap {
         return Film("raft \(command)", maker.typed(command), hops)
     }
 
-    /// Whether `message` has a key that somebody has put by hand.
+    /// Whether `message` carries a key that a user has written by hand.
     private func carriesOwnKey(_ message: RaftRecord.Message) -> Bool {
         shownLines(of: message).contains { $0.key?.hasPrefix("/registry/") == false }
     }
 
-    /// A hop for each member that leads in `old`, and follows in `new`.
+    /// Returns a hop for each member that is a leader in `old` and a follower in `new`.
     private func resignations(
         from old: RaftRecord.State?, to new: RaftRecord.State, at number: Int?
     ) -> [Hop] {
@@ -88,7 +88,7 @@ extension RaftMap {
         }
     }
 
-    /// The entries of the picture's logs that `message` carries or confirms.
+    /// Returns the displayed log entries that `message` carries or confirms.
     private func shownLines(of message: RaftRecord.Message) -> [LogLine] {
         switch message.purpose {
         case .entries(let lines): lines.filter(logs.shown.contains)
@@ -101,7 +101,7 @@ extension RaftMap {
 
     private func rounds(of entries: [RaftRecord.Entry]) -> [Round] {
         var rounds: [Round] = []
-        // The rounds since the last fault, by their topics.
+        // The index of each topic's round since the last fault.
         var open: [String: Int] = [:]
         for entry in entries {
             guard case .message(let message) = entry.event else {
@@ -135,11 +135,11 @@ extension RaftMap {
         return rounds
     }
 
-    /// The rounds that get a hop: the candidates and the winner of an election, the first attempt of a
-    /// side without a quorum, and the heartbeats of a leader that is reachable again.
+    /// Selects the rounds that get a hop. These include an election's candidates and winner, the first election attempt
+    /// on a side without a quorum, and the heartbeats of a leader that has become reachable again.
     private func telling(_ rounds: [Round]) -> [Round] {
         var elections: Set<UInt64> = []
-        // The members whose side has tried in vain since the last fault.
+        // The members on a side that has already failed to elect a leader since the last fault.
         var hopeless: Set<String> = []
         return rounds.filter { round in
             guard let first = round.messages.first else {

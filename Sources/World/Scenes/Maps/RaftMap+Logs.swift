@@ -16,10 +16,10 @@ extension RaftMap {
     /// The most entries in one row.
     private static let columnsMax = 4
 
-    /// The hues of values that name a colour; `page/map/map.css` has them.
+    /// The hue for each value that is a colour name. `page/map/map.css` defines the hues.
     private static let hues = ["purple": 0, "blue": 3, "red": 6, "green": 7]
 
-    /// `number` is that of the recorded `state`; nil for the present.
+    /// `number` identifies the recorded `state`, or is nil for the current state.
     func rows(of state: RaftRecord.State, at number: Int?, _ seating: Seating) -> [Shape] {
         var details: [String: MemberDetails] = [:]
         var held: [String: [Held]] = [:]
@@ -56,14 +56,14 @@ extension RaftMap {
                 if hidden > 0, !own.isEmpty {
                     shapes.append(Shape(.text, "earlier \(name)", Rect(582, y - 9, 16, 18), "…"))
                 }
-                // A lost entry is crossed out where the next one now stands.
+                // A lost entry is shown crossed out, at the position of the entry that replaced it.
                 var stamps: [Int: LogLine] = [:]
                 for lost in details[name].map({ overwritten(in: name, $0) }) ?? [] {
                     let place = own.count { $0.line.term <= lost.term }
                     if (hidden..<hidden + Self.columnsMax).contains(place) { stamps[place] = lost }
                 }
                 for (place, entry) in own.enumerated().dropFirst(hidden) {
-                    // The last record of a stopped member may be older than the commit.
+                    // A stopped member's last recorded state may predate the commit.
                     let isCommitted = isDown ? committed.contains(entry.line) : entry.isCommitted
                     let (label, note) = Self.words(of: entry.line)
                     let value = entry.line.value ?? ""
@@ -123,10 +123,10 @@ extension RaftMap {
         }?.state.members[member]
     }
 
-    /// What `member` had at the time of `details`, without routine entries. Order: by index.
+    /// Returns the entries that `member` had at the time of `details`, sorted by index, without routine entries.
     private func entries(of member: String, _ details: MemberDetails) -> [Held] {
         logs.shown.runs(by: \.index).compactMap { rivals in
-            // A log that ends in a term has all the earlier entries of that term.
+            // If a log's last entry is in term T, the log also has all earlier entries of term T.
             let line = rivals.last {
                 $0.term == details.lastTerm || $0.term < details.lastTerm && logs.has($0, member)
             }
@@ -143,13 +143,13 @@ extension RaftMap {
         }
     }
 
-    /// The key, or the name of the object that it holds.
+    /// Returns the entry's key, or the name of the object stored under that key.
     private static func name(in line: LogLine) -> String {
         let key = line.key ?? ""
         return key.hasPrefix("/registry/") ? String(key.split(separator: "/").last ?? "") : key
     }
 
-    /// What a cell says: `red` above `colour`, or an object's name.
+    /// Returns a cell's text, such as the value `red` above the key `colour`, or an object's name.
     private static func words(of line: LogLine) -> (label: Phrase, note: Phrase) {
         let name = Phrase(Self.name(in: line))
         if line.isDeletion { return (Phrase("delete", "删除"), name) }
@@ -157,7 +157,7 @@ extension RaftMap {
         return (name, line.key?.hasPrefix("/registry/") == true ? Phrase("object", "对象") : "")
     }
 
-    /// What a caption says: `colour=red`, or an object's name.
+    /// Returns a caption's text, such as `colour=red` or an object's name.
     static func label(of line: LogLine) -> Phrase {
         guard !line.isRoutine else { return Phrase("a routine entry", "例行条目") }
         return (line.isDeletion ? Phrase("delete ", "删除 ") : "")

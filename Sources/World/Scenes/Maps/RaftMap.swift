@@ -5,7 +5,7 @@ import Etcd
 import Simulation
 import Phrases
 
-/// The scene `raft`: the members of etcd on the sides of a cut, their logs, and the last call of `etcdctl`.
+/// The scene `raft`. It shows the etcd members on each side of a partition, their logs, and the last `etcdctl` call.
 struct RaftMap {
     static let cutCommand = "partition"
     private static let title = Phrase("The members of etcd and their logs", "etcd 的成员及其日志")
@@ -16,7 +16,7 @@ struct RaftMap {
     let sides: EtcdSides
     let logs: RaftLogs
 
-    /// Nil if etcd has only one member.
+    /// Returns nil if etcd has only one member.
     init?(_ maker: SceneMaker) {
         guard let group = maker.cluster.etcdGroup, let sides = EtcdSides(maker.cluster) else {
             return nil
@@ -54,14 +54,14 @@ struct RaftMap {
     static func place(_ index: Int, of count: Int, in box: Rect) -> Point {
         guard count > 2 else { return count == 1 ? box.centre : index == 0 ? box.left : box.right }
         let angle = 2 * Double.pi * Double(index) / Double(count)
-        // With an odd count no place is at the very bottom, so the others move down to fill the box.
+        // With an odd count, no item is at the very bottom, so the items move down to fill the box.
         let lowest = count.isMultiple(of: 2) ? 1 : cos(Double.pi / Double(count))
         return Point(
             box.centre.x + Int((sin(angle) * Double(box.width) / 2).rounded()),
             box.y + Int(((1 - cos(angle)) / (1 + lowest) * Double(box.height)).rounded()))
     }
 
-    /// Where the members are in one state. Each side of a cut has a band; a member that is down keeps its place.
+    /// The members' positions in one state. Each side of a partition has a band. A stopped member keeps its position.
     struct Seating {
         static let gap = 12
 
@@ -95,7 +95,7 @@ struct RaftMap {
             }
         }
 
-        /// No two members have the same x, so that the client's wire can reach each from below.
+        /// Gives each member a different x coordinate, so that the client's wire can reach every member from below.
         private static func place(_ index: Int, of count: Int, in box: Rect, isBelowCut: Bool)
             -> Point
         {
@@ -110,11 +110,11 @@ struct RaftMap {
                     box.x + [0, 4, 3, 1][index] * box.width / 4, index < 2 ? box.y : box.maxY)
             }
             let spot = RaftMap.place(index, of: count, in: box)
-            // Below a cut the ring is upside down, so that messages to the cut pass between its members.
+            // Below a partition line, flip the ring vertically, so that messages to the line pass between the members.
             return isBelowCut ? Point(spot.x, 2 * box.centre.y - spot.y) : spot
         }
 
-        /// The place of the client that calls `member`, and the way of its request.
+        /// Returns the position of the client that calls `member`, and the path of its request.
         func client(of member: String) -> (box: Rect, way: [Point]) {
             let band = bands.first { $0.members.contains(member) }?.box ?? RaftMap.field
             let box = Rect(14, band.maxY - 36, 92, 30)
@@ -125,7 +125,7 @@ struct RaftMap {
 
         subscript(name: String) -> Point { places[name] ?? RaftMap.field.centre }
 
-        /// The way of a message. One that is lost ends at the cut, or just before its receiver.
+        /// Returns the path of a message. A lost message ends at the partition, or just before its receiver.
         func way(from sender: String, to receiver: String, arrives: Bool) -> Path {
             let from = self[sender]
             let to = self[receiver]
@@ -167,7 +167,8 @@ struct RaftMap {
                 "一条日志被 \(count) 个成员中的 \(quorum) 个保存后才生效。")
     }
 
-    /// `number` is that of the recorded `state`; nil for the present. `expired` is a member whose election timer has just run out.
+    /// `number` identifies a recorded `state`, and is nil for the present. `expired` is a member
+    /// whose election timer has just run out.
     func shapes(of state: RaftRecord.State, at number: Int? = nil, expired: String? = nil)
         -> [Shape]
     {
@@ -244,8 +245,8 @@ struct RaftMap {
         let term = Phrase("term \(standing.term)", "任期 \(standing.term)")
         if seating.radius > 30 { shape.remark = term }
         if standing.role != .leader {
-            // The real timer changes ten times a second, so the page animates it instead: up to
-            // the next heartbeat, or to its end if there is no leader.
+            // The real timer changes ten times a second, so the page animates the timer instead. The
+            // animation runs until the next heartbeat, or (if there is no leader) until the timer expires.
             let isLed = standing.leader != 0
             shape.share =
                 isPresent
@@ -258,7 +259,7 @@ struct RaftMap {
             Phrase("{0}: {1}, {2}", "{0}: {1}，{2}", Phrase(name), role, term), tone: .plain)
     }
 
-    /// The heartbeats of each leader, and the requests of one candidate on a side that has no leader.
+    /// Draws each leader's heartbeats. For a side without a leader, draws one candidate's requests.
     private func traffic(in state: RaftRecord.State) -> [Shape] {
         let seating = Seating(sides.voters, state)
         return sides.sides.flatMap { side -> [Shape] in

@@ -6,7 +6,7 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// The scene `service` for a connection that no Service takes part in: the interfaces and routes on its way.
+/// The scene `service` for a connection that involves no Service. It shows the interfaces and routes along the path.
 ///
 /// ```
 ///   client ─veth─▶ route ─eth0─▶ network ─eth0─▶ route ─veth or bridge─▶ pod
@@ -16,7 +16,7 @@ struct RouteMap {
     /// A thing on the packet's path, and the interface through which the packet arrives there.
     private struct Station {
         var shape: Shape
-        /// Nil for the network between the machines.
+        /// The station's machine, or nil for the network between the machines.
         let host: String?
         var device: Phrase = ""
         var caption: Phrase = ""
@@ -29,7 +29,7 @@ struct RouteMap {
     private let journey: Journey
     private var stations: [Station] = []
 
-    /// Nil unless `exchange` is one connection to a pod's address, without a name to look up.
+    /// Returns nil unless `exchange` is a single connection to a pod's address, without a DNS lookup.
     init?(_ maker: SceneMaker, _ exchange: Exchange) {
         guard exchange.connections.count == 1, exchange.question == nil,
             let journey = exchange.connections.first, journey.rewrites.isEmpty,

@@ -6,7 +6,7 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// What `ServiceMap` and `RouteMap` share: the last connection, and where it has ended.
+/// Code shared by `ServiceMap` and `RouteMap`: finds the last connection, and where it ended.
 extension SceneMaker {
     func lastConnection() throws(SceneRefusal) -> Exchange {
         let all = exchanges.filter { !$0.connections.isEmpty || !$0.lookups.isEmpty }
@@ -28,7 +28,7 @@ extension SceneMaker {
 
     /// Why the connection of `exchange` has failed; nil if it has not.
     func fault(of exchange: Exchange) -> Phrase? {
-        // The diagnosis of the Service may name a different pod than the one that this connection reached.
+        // Describe this pod directly. A diagnosis of the Service might name a pod that the connection did not reach.
         if let journey = exchange.connections.last, case .nobodyListens = journey.end,
             let pod = reader.pod(at: journey.target.address.description)
         {
@@ -41,7 +41,7 @@ extension SceneMaker {
 
     static let packetTitle = Phrase("The way of the last connection", "上一个连接的路径")
 
-    /// Gives the shape of the client its words: the program, its address, and the command.
+    /// Adds the client's text to its shape: the program, its address, and the command.
     func client(_ shape: Shape, of exchange: Exchange) -> Shape {
         let address =
             (exchange.connections.first ?? exchange.question).map { " (\($0.source.address))" }
@@ -55,7 +55,7 @@ extension SceneMaker {
         )
     }
 
-    /// For the terminal: where the connections have ended, if the command of `last` has opened several.
+    /// Returns the terminal's summary of where the connections ended, if the command of `last` opened several.
     func spread(of last: Exchange) -> [Shape] {
         let targets = exchanges.filter {
             $0.command == last.command
@@ -73,7 +73,7 @@ extension SceneMaker {
         return [.line(heading, .faint), .atMost(8, of: gauges)]
     }
 
-    /// For the terminal: each kernel that has rewritten `journey`, and the place where it has ended.
+    /// Returns the terminal's shapes for each kernel that rewrote `journey`, and for the place where the journey ended.
     func way(of journey: Journey, fault: Phrase) -> [Shape] {
         let service = examiner.service(dialledIn: journey).map { " (\($0.title))" } ?? ""
         var label =

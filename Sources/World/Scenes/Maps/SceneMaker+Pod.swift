@@ -22,7 +22,7 @@ extension SceneMaker {
 
     func lastCall(from pod: Item) -> Exchange? { calls.last { $0.host == Self.hostname(of: pod) } }
 
-    /// The pod from which a typed command has last tried to reach the API server.
+    /// Returns the pod from which a typed command most recently tried to reach the API server.
     func lastCaller(in namespace: String?) -> Item? {
         let pods = Dictionary(
             reader.items(.pod, in: namespace ?? "").map { (Self.hostname(of: $0), $0) }
@@ -30,7 +30,7 @@ extension SceneMaker {
         return calls.reversed().lazy.compactMap { pods[$0.host] }.first
     }
 
-    /// The pod that a command has last named, created, or sent something from.
+    /// The pod that a command most recently named, created, or sent traffic from.
     var lastUsedPod: Item? {
         let pods = reader.items(.pod).filter { !PodMark.isComponent($0) }
         return exchanges.reversed().lazy.compactMap { exchange in
@@ -60,8 +60,8 @@ extension SceneMaker {
         }
     }
 
-    /// The scene `pod`. The terminal shows both the containers' feeds and the way to the API server.
-    /// The page has room for one of them, and prefers the feeds.
+    /// Returns the scene `pod`. The terminal can show both the containers' feeds and the path to the API server. The
+    /// page has room for only one of these views, and prefers the feeds.
     func podScene(_ pod: Item) -> Scene {
         let processes = pod.spec.list("containers").compactMap {
             reader.process(of: $0.text("name"), in: pod)
@@ -95,7 +95,7 @@ extension SceneMaker {
         Phrase("What \(pod.title) knows, and where from", "\(pod.title) 知道什么，从何而来")
     }
 
-    /// Such as `pod/web on node1 (10.244.1.5)`.
+    /// Returns a heading such as `pod/web on node1 (10.244.1.5)`.
     static func heading(of pod: Item) -> Phrase {
         let node = pod.spec.text("nodeName")
         let address = pod.status.text("podIP")
@@ -105,7 +105,7 @@ extension SceneMaker {
             + (address.isEmpty ? "" : " (\(address))")
     }
 
-    /// Gives the `frame` of the container `name` its words: its image, its state and its sockets.
+    /// Adds the image, state and sockets of the container `name` to its `frame`.
     func container(_ frame: Shape, named name: String, in pod: Item) -> Shape {
         let image = pod.containers.first { $0.text("name") == name }?.text("image") ?? ""
         let isInit = pod.spec.list("initContainers").contains { $0.text("name") == name }

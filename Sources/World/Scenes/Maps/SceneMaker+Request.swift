@@ -52,7 +52,7 @@ extension SceneMaker {
             "\(effect.method) \(TextWidth.shortened(effect.path, to: 130)): \(effect.status)")
     }
 
-    /// A link from each station of the API server to its result for `request`. Order: as they ran.
+    /// Returns a link from each station of the API server to its result for `request`, in the order of execution.
     static func stations(of request: Exchange.Request) -> [Shape] {
         let effect = request.effect
         let steps = request.trace?.steps ?? []
@@ -104,7 +104,7 @@ extension SceneMaker {
         -> Phrase
     {
         if station == .authentication { return Phrase(user) }
-        // Name only the binding. Its role and its subject would take two more lines.
+        // Show only the binding's name. The binding's role and subject would take two more lines.
         let short = texts.map {
             station == .authorization ? $0.replacing(/\sof (Cluster)?Role .*/, with: "") : $0
         }
@@ -148,7 +148,7 @@ extension SceneMaker {
         ]
     }
 
-    /// Nil for an update, which mostly reports a status.
+    /// Describes `write`. Returns nil for an update, because most updates only report a status.
     private static func deed(_ write: History.Write) -> Phrase? {
         let object = Phrase("\(write.subject.kind) \(write.subject.name)")
         return switch write.verb {

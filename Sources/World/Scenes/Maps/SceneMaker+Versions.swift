@@ -6,16 +6,16 @@ import Simulation
 
 /// `draw versions`: who has read and written one object, and which write came too late.
 extension SceneMaker {
-    /// The most earlier messages that are shown.
+    /// The maximum number of earlier messages that are shown.
     private static let messagesMax = 8
-    /// The most columns of a caption.
+    /// The maximum width of a caption, in columns.
     private static let captionMax = 72
 
     /// A read or a write of the object, before it is assigned to a lane.
     struct Access {
-        /// The sort key. An access without an entry in the history sorts between the entries around it.
+        /// The sort key. An access that has no history entry of its own is sorted between the two entries around it.
         let place: Int
-        /// A terminal or a component.
+        /// The terminal or component that made the access.
         var writer: Phrase
         let course: Words.Message.Course
         let caption: Phrase
@@ -40,7 +40,7 @@ extension SceneMaker {
         }
     }
 
-    /// The object of the last conflict.
+    /// Returns the object on which the last conflict occurred.
     func contested(in namespace: String?) -> History.Subject? {
         let conflict = exchanges.flatMap(\.requests).last { request in
             request.trace?.versions.map { $0.offered != $0.stored } == true
@@ -91,7 +91,7 @@ extension SceneMaker {
         }
         let all = ofWriters.isEmpty ? unfiltered : ofWriters
         let names = ofWriters.isEmpty ? [] : writers.map { Phrase($0.name) }
-        // The last conflict stays in the picture, with what led to it, and so does the last write.
+        // Always show the last conflict, the accesses that led to it, and the last write.
         let end = min(
             all.count,
             all.lastIndex { $0.course == .bounce }.map { max($0 + 4, Self.messagesMax) }
@@ -99,7 +99,7 @@ extension SceneMaker {
         let newest = all[end...].filter { [.write, .loss].contains($0.course) }
             .suffix(1)
         let shown = all[..<end].suffix(Self.messagesMax) + newest
-        // The first command decides the lanes, so that nothing moves when more happens.
+        // The first command determines the lanes, so that later commands do not rearrange them.
         let first: Access? = all.first { !$0.caption.isEmpty } ?? all.first
         let left = names.first ?? first?.writer ?? ""
         let others = Set(shown.map(\.writer) + names).subtracting([left])
@@ -154,7 +154,7 @@ extension SceneMaker {
         let basis: Phrase? = request?.trace?.versions.map {
             Phrase("based on v\($0.offered)", "基于 v\($0.offered)")
         }
-        // A patch without a version inherits the stored one, so only the body shows whether the client sent one.
+        // A patch without a version inherits the stored one, so only the body shows whether the client sent a version.
         let namesVersion: Bool = request?.effect.body.contains(/"resourceVersion":\s*"\d/) == true
         let patch: Phrase =
             basis.flatMap { namesVersion ? Phrase("patch, {0}", "patch，{0}", $0) : nil } ?? "patch"
@@ -192,7 +192,7 @@ extension SceneMaker {
         let files = line.matches(
             of: /\b(?:create|apply|replace)\s(?:[^;|&]*?\s)?-f[ =]+([\w.~\/][^\s;|&)]*)/)
         let own: Exchange? = writers.first { $0.requests.contains { $0.effect == request.effect } }
-        // kubectl asks for the object before it replaces it only if the file has no version.
+        // `kubectl replace` reads the object before writing it only if the file has no resourceVersion.
         let hasAsked: Bool =
             own?.program == "kubectl" && line.contains("replace")
             && own?.requests.contains { !$0.isWrite && $0.effect.path == request.effect.path }
@@ -202,7 +202,7 @@ extension SceneMaker {
             lacksVersion: hasAsked && request.effect.method == "PUT")
     }
 
-    /// The entries of a ConfigMap whose last change `write` reverts.
+    /// Returns the ConfigMap entries whose most recent change `write` has reverted.
     private static func values(undoneBy write: History.Write, after earlier: [History.Write])
         -> String
     {
@@ -228,7 +228,7 @@ extension SceneMaker {
         return entry.map { "\($0.key): \($0.value)" } ?? write.changes().first
     }
 
-    /// The refused writes of `exchange`, or its read if it has only read.
+    /// Returns the refused writes of `exchange`, or its read if the exchange attempted no write.
     private func accesses(
         in exchange: Exchange, to subject: History.Subject, _ writes: [History.Entry]
     ) -> [Access] {

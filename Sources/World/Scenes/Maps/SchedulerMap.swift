@@ -4,7 +4,7 @@ import Phrases
 import Scheduler
 import Simulation
 
-/// The scene `scheduler`: one row for each node, which a pod passes from the filters to the score.
+/// The scene `scheduler`. It has one row for each node, which shows the filter results and then the score.
 struct SchedulerMap {
     /// How far the scheduler has got.
     private enum Stage: Comparable { case queued, filtered, scored, bound }
@@ -17,7 +17,7 @@ struct SchedulerMap {
     private let pod: Item
     private let report: CycleReport?
     private let palette: Palette
-    /// The pod's own node is always among them. `taken` is what other pods request there.
+    /// The nodes to show, including the pod's own node. `taken` is the sum of the requests of a node's other pods.
     private let rows: [(node: Item, taken: ResourceAmounts, outcome: CycleReport.Outcome?)]
     private let hidden: Int
     private var own: String { pod.spec.text("nodeName") }
@@ -41,7 +41,7 @@ struct SchedulerMap {
         hidden = all.count - rows.count
     }
 
-    /// What those of `pods` request that run on `node`.
+    /// Returns the total requests of the `pods` that run on `node`.
     static func requests(of pods: [Item], on node: String) -> ResourceAmounts {
         pods.filter { $0.spec.text("nodeName") == node && !Pod($0.value).isTerminal }
             .reduce(ResourceAmounts()) { $0 + PodResources.requests($1.spec) }
@@ -123,7 +123,7 @@ struct SchedulerMap {
         ] + (hidden > 0 ? [more] : [])
     }
 
-    /// For each resource, a bar with the pod's `requests`, and on top of it a bar without them.
+    /// Returns two overlaid bars for each resource. Only the bar at the back includes the pod's `requests`.
     private func gauges(_ index: Int, adding requests: ResourceAmounts) -> [Shape] {
         let row = rows[index]
         let name = row.node.name

@@ -6,15 +6,15 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// The scene `service`: the way of a connection, with every backend of the Service and how many connections it has got.
+/// The scene `service`: the path of a connection, and each backend of the Service with its number of connections.
 struct ServiceMap {
-    /// What has chosen the backend.
+    /// The mechanism that chose the backend.
     private enum Chooser {
         /// A rule of iptables or nftables, or IPVS.
         case random, roundRobin
         /// kube-proxy in the mode `userspace`.
         case process
-        /// The destination has stayed as it was dialled.
+        /// No backend was chosen, so the destination is still the address that was dialled.
         case nobody
 
         init(_ exchange: Exchange) {
@@ -35,7 +35,7 @@ struct ServiceMap {
     private static let backendsMax = 6
     /// The most connections in one film.
     private static let connectionsMax = 7
-    /// The most rows for the names that DNS was asked for.
+    /// The maximum number of rows for DNS lookups.
     private static let lookupsMax = 4
     private static let client = Rect(16, 208, 108, 40)
     private static let proxy = Rect(310, 76, 170, 58)
@@ -44,19 +44,19 @@ struct ServiceMap {
 
     private let maker: SceneMaker
     private let last: Exchange
-    /// The connections that the counters count. Order: oldest first.
+    /// The connections included in the counters, oldest first.
     private let counted: [Exchange]
     private let service: Item?
     private let chooser: Chooser
     private let palette: Palette
     /// Why the last connection has failed; nil if it has not.
     private let fault: Phrase?
-    /// The kernels and receivers of the last connection, for the terminal.
+    /// The terminal's shapes for the last connection: the kernels that rewrote it, and its receivers.
     private let ways: [Shape]
     /// The Service's endpoints, or the one address that was dialled.
     private var backends: [(address: String, pod: PodMark?, isReady: Bool)] = []
 
-    /// The counters begin with the last command that has opened several connections to the same address.
+    /// The counters start at the most recent command that connected to the same address more than once.
     init(_ maker: SceneMaker, _ last: Exchange) {
         self.maker = maker
         self.last = last
@@ -89,18 +89,18 @@ struct ServiceMap {
             .sorted { ($0.pod?.name ?? "", $0.address) < ($1.pod?.name ?? "", $1.address) }
     }
 
-    /// The journey that ends at a backend: kube-proxy's own, if that has opened one.
+    /// Returns the journey that ends at a backend. In `userspace` mode, this is kube-proxy's own connection.
     private func delivery(of exchange: Exchange) -> Journey? {
         exchange.connections.dropFirst(chooser == .process ? 1 : 0).first
     }
 
-    /// Nil if no rule has chosen a backend of the Service.
+    /// Returns the address that the connection went to, or nil if no rule chose a backend of the Service.
     private func target(of exchange: Exchange) -> String? {
         service != nil && chooser == .nobody
             ? nil : delivery(of: exchange)?.target.address.description
     }
 
-    /// The place of a backend. If there are too many, the rest share the last place.
+    /// Returns the box of a backend. If there are too many backends, the remaining ones share the last box.
     private func place(of address: String?) -> Rect? {
         guard let index = backends.firstIndex(where: { $0.address == address }) else { return nil }
         let count = min(backends.count, Self.backendsMax)
@@ -110,7 +110,7 @@ struct ServiceMap {
         return Rect(around: Point(690, y), 130, count > 4 ? 26 : 38)
     }
 
-    /// The way of a connection that is lost ends well before the backend.
+    /// Returns the path to `box`. The path of a lost connection ends well before the backend.
     private func way(to box: Rect, isLost: Bool) -> Path {
         let start =
             service == nil
@@ -143,7 +143,7 @@ struct ServiceMap {
             + lookups() + ways + receivers(counting: exchanges)
     }
 
-    /// Whether the last connection was dialled to `host` itself, as one to 127.0.0.1 is.
+    /// Whether the last connection was addressed to `host` itself, for example to 127.0.0.1.
     private func staysOn(_ host: String) -> Bool {
         guard service == nil, let address = delivery(of: last)?.target.address else { return false }
         return address.description.hasPrefix("127.")
@@ -345,7 +345,7 @@ struct ServiceMap {
         ]
     }
 
-    /// A row for each name that was looked up. If there are too many, the first row counts the earlier ones.
+    /// A row for each name that was looked up. If there are too many, the first row shows how many are omitted.
     private func nameRows() -> [Shape] {
         let count = min(last.lookups.count, Self.lookupsMax)
         let earlier = last.lookups.count - count + 1

@@ -10,7 +10,7 @@ struct Point: Hashable {
 
     func moved(x: Int = 0, y: Int = 0) -> Point { Point(self.x + x, self.y + y) }
 
-    /// The point at `percent` of the straight way to `other`.
+    /// Returns the point that lies `percent` of the way to `other`.
     func towards(_ other: Point, percent: Int) -> Point {
         moved(x: (other.x - x) * percent / 100, y: (other.y - y) * percent / 100)
     }
@@ -50,7 +50,7 @@ struct Rect: Hashable {
     var maxY: Int { y + height }
     var centre: Point { Point(x + width / 2, y + height / 2) }
 
-    // The middles of its edges.
+    // The midpoints of the rectangle's edges.
     var left: Point { Point(x, centre.y) }
     var right: Point { Point(maxX, centre.y) }
     var top: Point { Point(centre.x, y) }

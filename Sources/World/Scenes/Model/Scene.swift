@@ -1,13 +1,13 @@
 import Phrases
 
-/// A picture of a part of the cluster, as data. It is all that `Terminal/` and `Page/` get.
+/// A picture of a part of the cluster, as data. The code in `Terminal/` and `Page/` receives nothing else.
 ///
 /// A scene is a tree of shapes. The page draws each shape at its place. The terminal ignores the
 /// places, and prints the `Words` of each shape, nested as in the tree.
 package struct Scene {
     /// The width of the page's frame.
     static let width = 960
-    /// The height of the page's frame. A scene with more rows than fit is higher, and scrolls.
+    /// The height of the page's frame. A scene whose rows do not fit is taller, and scrolls.
     static let height = 390
 
     let kind: SceneName.Kind
@@ -17,19 +17,19 @@ package struct Scene {
     /// One sentence about the present state, which the page shows below the picture.
     var caption: Phrase = ""
     var film: Film?
-    /// The command that partitions the network, without its list of members; empty if there is none.
+    /// The command that partitions the network, without its list of members; empty if the scene has no such command.
     var cutCommand = ""
-    /// `shapes` without the last request and its result; nil if they show no request.
+    /// A variant of `shapes` that omits the last request and its result; nil if `shapes` show no request.
     var atRest: [Shape]?
 }
 
 /// What one command has caused, hop by hop.
 struct Film {
-    /// Identifies it, also after the film has got more hops.
+    /// Identifies the film. The key stays the same when hops are added.
     let key: String
     /// The command.
     let title: Phrase
-    /// Never empty. Order: as they were recorded.
+    /// The hops, in the order in which they were recorded. Never empty.
     let hops: [Hop]
 
     init?(_ key: String, _ title: Phrase, _ hops: [Hop]) {
@@ -42,13 +42,13 @@ struct Film {
 
 /// One step of a film.
 struct Hop {
-    /// Identifies it, also after the film has got more hops.
+    /// Identifies the hop. The key stays the same when the film gets more hops.
     let key: String
     let caption: Phrase
     /// The whole picture after this hop.
     let shapes: [Shape]
     var flights: [Flight] = []
-    /// The ids of the shapes that act.
+    /// The IDs of the shapes that act in this hop.
     var lit: [String] = []
     /// What a click on a token shows: the request or the message.
     var details: [String] = []
@@ -56,16 +56,16 @@ struct Hop {
 
 /// The path of one token, which is the moving dot that stands for a message.
 struct Flight {
-    /// Never empty. The token passes them one after the other.
+    /// The paths that the token follows, one after another. Never empty.
     let legs: [Path]
     let label: Phrase
-    /// The word before the label: a verb, or what the message carries.
+    /// The prefix of the token's label: a verb, or the name of the message's payload.
     let cargo: Phrase
     let state: Shape.State
     let head: Shape.Head
     /// Where the token stands when the film is paused.
     let rest: Point
-    /// Where the page leaves the hop's number after the hop; nil to leave none.
+    /// Where the page shows the hop's number after the hop ends; nil to show no number.
     var mark: Point?
 
     init(

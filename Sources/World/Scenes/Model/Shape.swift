@@ -2,7 +2,7 @@ import Phrases
 
 /// One thing in a `Scene`: its place and look on the page, and its `words` in the terminal.
 ///
-/// A shape has no place if the page has no room for it. `page/map/shapes.js` draws each form.
+/// A shape has no position if the page has no room for it. `page/map/shapes.js` draws each form.
 struct Shape: Hashable {
     /// The look of a shape on the page.
     enum Form: String {
@@ -13,21 +13,21 @@ struct Shape: Hashable {
         /// A card with its label at the top, and room for shapes below.
         case panel
         case card, chip, terminal, diamond
-        /// An object that a user has created. It shows `count` small pods, of which `share` are ready.
+        /// An object that a user has created. It shows `count` small pods, and `share` is the percentage that is ready.
         case wish
         /// A cylinder: etcd, a cache or a volume.
         case store
         /// A hexagon as high as its box. The texts stand below it, and may be as wide as the box.
         case pod
-        /// A circle; `share` is a timer around it.
+        /// A circle. `share` is drawn as a timer ring around the circle.
         case member
         /// A Service.
         case bar
-        /// A name above its value, or beside it in a low box.
+        /// A name with its value below. If the box has too little height, the value is beside the name.
         case row
         /// A file.
         case paper
-        /// Work that waits.
+        /// A pile of pending work.
         case pile
         /// An entry of a log, or a key in a queue.
         case cell
@@ -52,16 +52,16 @@ struct Shape: Hashable {
     /// The state of the thing that a shape stands for. The page never shows it by colour alone.
     enum State: String {
         case plain, faint, good, bad
-        /// Under way: a pod that starts, or a request for votes.
+        /// In progress, such as a starting pod or a request for votes.
         case busy
         /// Not yet in effect: a pod without a node, or an entry that is not committed.
         case open
         /// Stopped, or without power.
         case off
         case leaving, done
-        /// What the open step asks for.
+        /// An object that the open step requires.
         case goal
-        /// Something that exists for one party and not for another, such as a deleted pod in a cache.
+        /// Something that exists for one party but not for another, such as a deleted pod in a cache.
         case untrue
     }
 
@@ -74,30 +74,30 @@ struct Shape: Hashable {
         case barrier
     }
 
-    /// The same in every frame of a film, so that the page can move the shape.
+    /// The shape's ID. It is the same in every frame of a film, so that the page can animate the shape.
     var id: String
     let form: Form
     var box = Rect.zero
-    /// The page shortens a text that does not fit.
+    /// The shape's main text. The page shortens it if it does not fit.
     var label: Phrase = ""
     var note: Phrase = ""
     var remark: Phrase = ""
     var state = State.plain
     /// One of `Palette.count` colours that tell owners apart.
     var hue: Int?
-    /// Unit: percent.
+    /// The share that the shape displays, as a percentage.
     var share: Int?
     /// How many things the shape stands for; nil for one.
     var count: Int?
     /// What a click inspects (`Inspection`); empty if nothing.
     var thing = ""
-    /// The scene that a click opens, as arguments of `draw`; empty if there is none.
+    /// The arguments of `draw` for the scene that a click opens; empty if a click opens no scene.
     var opens = ""
-    /// What a click types into the terminal; empty if nothing.
+    /// The command that a click types into the terminal; empty if there is none.
     var command = ""
-    /// The words by which a lesson can mention it.
+    /// The words with which a lesson can refer to this shape.
     var names: [String] = []
-    /// Its name as an argument of `Scene.cutCommand`; empty if it cannot be partitioned off.
+    /// The shape's name as an argument of `Scene.cutCommand`; empty if the shape cannot be partitioned off.
     var member = ""
     var path: Path?
     var head = Head.none
@@ -105,7 +105,7 @@ struct Shape: Hashable {
     var pulses = false
     /// The shapes that belong to this one, in the order in which the terminal prints them.
     var parts: [Shape] = []
-    /// Nil if the terminal prints the same texts as the page.
+    /// The shape's text for the terminal; nil if the terminal prints the same texts as the page.
     var terminalWords: Words?
 
     init(
@@ -152,7 +152,7 @@ struct Shape: Hashable {
 }
 
 extension [Shape] {
-    /// The shapes of the tree that have a place, without what only the terminal needs.
+    /// A flat list of the positioned shapes in the tree, without the data that only the terminal needs.
     var forPage: [Shape] {
         flatMap { shape -> [Shape] in
             var own = shape
@@ -162,7 +162,7 @@ extension [Shape] {
         }
     }
 
-    /// The same shapes without places, so that only the terminal shows them.
+    /// These shapes with their positions removed, so that only the terminal shows them.
     var terminalOnly: [Shape] {
         map { shape in
             shape.with {

@@ -1,6 +1,6 @@
 import Phrases
 
-/// Whether a text reports something good or bad. The terminal shows it by a sign, not by a colour.
+/// Whether a text reports something good or bad. The terminal shows the tone with a symbol instead of a colour.
 enum Tone: String {
     case plain, good, bad
     /// A remark, or something that plays no part now.
@@ -11,35 +11,35 @@ enum Tone: String {
 struct Words: Hashable {
     /// How the text and the shape's parts are arranged.
     enum Style: Hashable {
-        /// Neither the shape nor its parts are printed. For wires and legends of the page.
+        /// Neither the shape nor its parts are printed. The page's wires and legends use this style.
         case hidden
-        /// Only the parts are printed. Of more than `limit`, the least urgent ones are only counted.
+        /// Only the parts are printed. If there are more than `limit`, the least urgent parts are replaced by a count.
         case group(limit: Int)
         case line
-        /// `text`, and then `value`, which moves to the next line if both do not fit.
+        /// Prints `text`, followed by `value`. If they do not fit on one line, `value` moves to the next line.
         case entry
-        /// Neighbouring items share lines. `value` stands before the first, as in `stopped: a · b`.
+        /// Adjacent items share lines. `value` precedes the first item, as in `stopped: a · b`.
         case item
         /// `text ──▶ value`.
         case link
         /// `text`, a bar, and `value`.
         case gauge(part: Int, whole: Int)
-        /// An arrow from the box above to the box below. A bad one does not arrive.
-        /// `value` is what it carries, which only the JSON shows.
+        /// An arrow from the box above to the box below. With a bad tone, the arrow does not reach
+        /// its target. `value` is what the arrow carries, and appears only in the JSON.
         case arrow
         /// A frame around the parts, with `text` as its title.
         case box
-        /// The parts are boxes that stand side by side; `isCut` if nothing passes between them.
+        /// The parts are boxes side by side. `isCut` is true if no traffic passes between them.
         case columns(isCut: Bool)
         case indented
         /// The first row has the headings.
         case table([[Phrase]])
-        /// The names of the left party, the store and the right party, and their messages in order.
+        /// The names of the left party, the store and the right party, followed by their messages in order.
         case lanes([Phrase], [Message])
-        /// The first part is a box at the left, and the others are boxes that watch it. The terminal
-        /// shortens their lists until the scene fits the screen.
+        /// The first part is a box at the left. The other parts are boxes that watch the first box.
+        /// The terminal shortens the lists in the boxes until the scene fits the screen.
         case watchers
-        /// A part of a watcher: its wire, with `cargo` waiting on it. `isBack` if it leaves the watcher.
+        /// A watcher's wire, with `cargo` waiting on it. `isBack` is true if the wire leads away from the watcher.
         case wire(cargo: [Phrase], isBack: Bool)
     }
 
@@ -56,7 +56,7 @@ struct Words: Hashable {
 
         let isLeft: Bool
         let course: Course
-        /// The typed command that has sent it.
+        /// The typed command that sent the message.
         let caption: Phrase
         /// The content, such as `based on v512`.
         let label: Phrase
@@ -78,7 +78,7 @@ struct Words: Hashable {
 }
 
 extension Shape {
-    /// Its `terminalWords`, or else the texts that it has on the page.
+    /// The shape's `terminalWords`. If those are nil, the texts that the shape has on the page are used.
     var words: Words {
         if let terminalWords { return terminalWords }
         let tone: Tone =
@@ -101,8 +101,8 @@ extension Shape {
         }
     }
 
-    /// A copy with other words, such as a name that the page has to shorten.
-    /// Omitted arguments keep their value.
+    /// Returns a copy with different words for the terminal, such as a full name that the page has to shorten. If an
+    /// argument is omitted, the current value is kept.
     func inTerminal(
         as style: Words.Style? = nil, _ text: Phrase? = nil, value: Phrase? = nil, tone: Tone? = nil
     ) -> Shape {
@@ -144,8 +144,8 @@ extension Shape {
         Shape(Words(.columns(isCut: isCut)), parts: boxes)
     }
 
-    /// The terminal prints at most `limit` of `shapes`, and counts the others. If it must leave some
-    /// out, it sorts them by tone, with problems first.
+    /// The terminal prints at most `limit` of `shapes`, and the number of omitted shapes. If any
+    /// are omitted, the shapes are sorted by tone, with problems first.
     static func atMost(_ limit: Int, of shapes: [Shape]) -> Shape {
         Shape(Words(.group(limit: limit)), parts: shapes)
     }

@@ -2,9 +2,9 @@ package import API
 package import Phrases
 
 extension Scene {
-    /// `Scene` in `page/messages.d.ts`, without `isChosen`.
+    /// Returns the `Scene` message of `page/messages.d.ts`, without `isChosen`.
     ///
-    /// - Throws: The caption, if the scene has neither a drawing nor lanes.
+    /// - Throws: A refusal with the scene's caption, if the scene has nothing to draw and is not `versions`.
     package func page(in language: Language) throws(SceneRefusal) -> Value {
         let isDrawn = film != nil || !shapes.forPage.isEmpty
         guard isDrawn || kind == .versions else { throw SceneRefusal(caption) }
@@ -14,8 +14,8 @@ extension Scene {
         return page
     }
 
-    /// Each hop has only the shapes that differ from the hop before it. The first hop has those
-    /// that differ from the present.
+    /// Each hop includes only the shapes that differ from the previous hop. The first hop includes
+    /// the shapes that differ from the current state.
     private func drawing(in language: Language) -> Value {
         let shapes = shapes.forPage
         let frames = [shapes] + (film?.hops ?? []).map(\.shapes.forPage)
@@ -41,7 +41,8 @@ extension Scene {
 }
 
 extension [Shape] {
-    /// The shapes to put and to drop in order to get from `old` to these.
+    /// Returns the changes that turn `old` into these shapes. `put` has the new and the changed shapes, and `drop`
+    /// has the IDs of the removed shapes.
     fileprivate func changes(since old: [Shape], in language: Language) -> Value {
         var rest = Dictionary(zip(old.map(\.id), old.indices)) { first, _ in first }
         let changed = filter { shape in
@@ -79,7 +80,7 @@ extension Flight {
 extension Shape {
     fileprivate var bottom: Int { box.maxY + (form == .pod && !label.isEmpty ? 30 : 0) }
 
-    /// Members that have their default value are left out.
+    /// Encodes the shape. Members that have their default value are omitted.
     fileprivate func value(in language: Language) -> Value {
         var value: Value = ["id": .string(id), "form": .string(form.rawValue)]
         if let path {

@@ -35,9 +35,9 @@ struct BoardReading {
     struct Row {
         /// Distinguishes the object from an earlier one of the same name.
         let uid: String
-        /// Such as `replicaset/web`.
+        /// The object's kind and name, such as `replicaset/web`.
         let title: String
-        /// Such as "wants 1".
+        /// Short facts about the object, such as "wants 1".
         let facts: Phrase
         let version: String
         let freshness: Freshness
@@ -96,7 +96,7 @@ struct BoardReading {
         }
     }
 
-    /// The claims that the volumes among `truth` belong to, unless `truth` has claims itself.
+    /// Returns the claims that are bound to the volumes in `truth`. Empty if `truth` already contains claims.
     private static func claims(of truth: [Board.Item], _ reader: ClusterReader) -> [Board.Item] {
         let resource = "persistentvolumeclaims"
         guard !truth.contains(where: { $0.resource == resource }) else { return [] }
@@ -132,8 +132,8 @@ struct BoardReading {
         }
     }
 
-    /// Deleted pods that still run, if a new pod has the same name or their node is not ready.
-    /// Any other such pod is only in its grace period.
+    /// Returns each deleted pod that still runs, provided that a new pod has its name or its node is not ready. Any
+    /// other deleted pod that still runs is merely in its grace period.
     private static func forgottenPods(_ reader: ClusterReader) -> [Row] {
         reader.forgottenPods.filter { pod in
             reader.item(pod.subject) != nil || reader.item(.node, pod.node)?.holds("Ready") != true
@@ -148,8 +148,8 @@ struct BoardReading {
         return items.sorted { place($0) < place($1) }
     }
 
-    /// An actor may watch only some objects of a resource, so an object counts as missing only if
-    /// an event about it is on its way.
+    /// Returns the rows of an actor's cache. An actor may watch only some objects of a resource, so an uncached object
+    /// is marked as missing only if the actor has an undelivered event for it.
     private static func cache(of belief: Board.Belief, truth: [Board.Item], _ words: ObjectWords)
         -> [Row]
     {
@@ -198,8 +198,7 @@ extension BoardReading.Row {
 }
 
 extension Board.Item {
-    /// The object with its kind. The kind comes from `resource`, because the items of a list omit
-    /// it.
+    /// The object with its kind. The kind comes from `resource`, because the items of a list have no `kind` field.
     var read: Item {
         let kind = ResourceCatalog.shared.resource(called: resource)?.kind
         return Item(object, kind: kind ?? object.text("kind"))

@@ -5,17 +5,17 @@ import Simulation
 
 /// The objects that a map shows, as they are now or as they were at a step of a film.
 ///
-/// A map asks about each Service in each frame of its film. So these answers come from indexes, and
-/// their cost does not depend on the other objects.
+/// A map queries each Service in each frame of its film. The queries therefore use indexes, so that
+/// their cost does not depend on the number of other objects.
 struct Census {
-    /// Order: oldest first, so that a new pod does not move the others.
+    /// The pods, oldest first, so that a new pod does not move the others.
     private(set) var pods: [PodMark] = []
     private var podsByName: [NamespacedName: PodMark] = [:]
-    /// Has an entry for each kind that was asked for. Order: by namespace and name.
+    /// The objects of each requested kind, sorted by namespace and name.
     private var others: [Item.Kind: [Item]] = [:]
-    /// The EndpointSlices by their Service. Order: by name.
+    /// The EndpointSlices of each Service, sorted by name.
     private var slices: [NamespacedName: [Item]] = [:]
-    /// The start of the step that has led to this frame; nil for the present.
+    /// The start time of the step that produced this frame; nil if the census shows the present.
     private(set) var instant: SimulatedInstant?
 
     /// The pods, and the objects of `kinds`.
@@ -28,7 +28,7 @@ struct Census {
         slices = Dictionary(grouping: items(.endpointSlice), by: \.serviceOfSlice)
     }
 
-    /// Order: by namespace and name.
+    /// Returns the objects of `kind`, sorted by namespace and name.
     func items(_ kind: Item.Kind) -> [Item] { others[kind] ?? [] }
 
     /// The entries of the EndpointSlices of `service`.
@@ -37,7 +37,7 @@ struct Census {
         return (slices[name] ?? []).flatMap { $0.value.list("endpoints") }
     }
 
-    /// The pods to which `service` sends traffic. Order: oldest first.
+    /// Returns the pods to which `service` sends traffic, oldest first.
     func backends(of service: Item) -> [PodMark] {
         let namespace = service.namespace
         let names = Set(
@@ -110,7 +110,7 @@ extension [Item] {
 }
 
 extension ClusterReader {
-    /// The objects of `kind`. While no API server runs, their last stored versions.
+    /// Returns the objects of `kind`. If no API server is running, returns their last stored versions.
     func lastKnown(_ kind: Item.Kind) -> [Item] {
         guard cluster.apiServer == nil else { return items(kind) }
         var seen: Set<History.Subject> = []

@@ -13,7 +13,7 @@ enum NodePart: String, CaseIterable {
 
     var label: Phrase { self == .runtime ? Phrase("runtime", "运行时") : Phrase(rawValue) }
 
-    /// Its shape's id, and what `Inspection` takes.
+    /// Returns the ID of this program's shape, which is also the argument for `Inspection`.
     func id(on node: String) -> String { "\(rawValue)/\(node)" }
 
     func runs(on machine: ClusterNode, _ reader: ClusterReader) -> Bool {
@@ -35,7 +35,7 @@ extension Examiner.Component {
         }
     }
 
-    /// Its shape's id, and what `Inspection` takes.
+    /// The ID of this component's shape, which is also the argument for `Inspection`.
     var id: String { "component/\(rawValue)" }
 
     /// The component's shape, which is grey if it is stopped.
@@ -47,7 +47,7 @@ extension Examiner.Component {
     }
 }
 
-/// Which components run now. It reads the machines, and not the API objects.
+/// The components that are running now, as read from the machines and not from the API objects.
 struct Components {
     private var stopped: Set<String> = []
     private let reader: ClusterReader
@@ -90,7 +90,7 @@ struct Components {
             && leader(of: component) == nil
     }
 
-    /// The holder of the component's Lease, if it can still renew it. A Lease also names a stopped holder.
+    /// Returns the holder of the component's Lease, unless that holder can no longer renew it (it may have stopped).
     private func leader(of component: Examiner.Component) -> String? {
         let lease = reader.item(
             History.Subject(kind: Lease.kind, namespace: "kube-system", name: component.rawValue))?

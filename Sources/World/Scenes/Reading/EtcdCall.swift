@@ -10,7 +10,7 @@ struct EtcdCall {
     let endpoint: String
     let outcome: Effect.Outcome
 
-    /// The calls of the last command that has run `etcdctl`. Order: oldest first.
+    /// Returns the calls of the last command that ran `etcdctl`, oldest first.
     static func latest(in trail: Trail) -> [EtcdCall] {
         let all = trail.entries.compactMap { entry -> EtcdCall? in
             guard case .etcd(let endpoint, let outcome) = entry.event else { return nil }

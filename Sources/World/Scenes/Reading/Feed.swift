@@ -5,7 +5,7 @@ import Machine
 import Phrases
 import Simulation
 
-/// A variable, a file or a mount of a container, and where the kubelet takes it from.
+/// A variable, a file or a mount of a container, together with the source from which the kubelet gets it.
 struct Feed {
     /// What the container gets.
     enum Target: Hashable {
@@ -22,15 +22,15 @@ struct Feed {
     let name: String
     /// Whether `source` is a field of the pod.
     var isField = true
-    /// The value in the running container, line by line; nil if it does not run, or for a Secret.
+    /// The value in the running container, line by line. Nil if the container is not running, or for a Secret.
     var lines: [String]?
-    /// Whether the field has another value by now.
+    /// Whether the field's value has changed since the container received it.
     var isStale = false
 
     /// The name, which for a file includes its folder.
     var path: String { if case .file(let folder) = target { folder + "/" + name } else { name } }
 
-    /// The variables of `container` that have a source, then its Downward API files, then its other mounts.
+    /// Returns the container's variables that have a source, then its Downward API files, then its other mounts.
     static func all(of container: Value, _ process: Process?, _ pod: Item) -> [Feed] {
         let mounts = container.list("volumeMounts").filter { $0.text("mountPath") != accountPath }
             .compactMap { mount in
@@ -73,7 +73,7 @@ struct Feed {
         }
     }
 
-    /// The value in `pod` of the one label or annotation that `source` names; nil for other fields.
+    /// If `source` names a single label or annotation, returns its value in `pod`. Otherwise returns nil.
     func single(in pod: Item) -> String? {
         source.wholeMatch(of: /metadata\.(labels|annotations)\['(.*)'\]/).map {
             pod.metadata.value[String($0.1)][String($0.2)].string ?? ""
@@ -90,13 +90,13 @@ struct Feed {
             }
     }
 
-    /// Puts keys with a prefix last, because the cluster has usually added them.
+    /// Sorts prefixed keys last, because those keys are usually added by the cluster.
     private static func ordered(_ lines: [String]) -> [String] {
         let isAdded = { (line: String) in line.prefix { $0 != "=" }.contains("/") }
         return lines.filter { !isAdded($0) } + lines.filter(isAdded)
     }
 
-    /// The field that a variable or a file takes.
+    /// Returns the field from which a variable or a file takes its value.
     private static func field(of reference: Value, in pod: Item, container: String?) -> String? {
         if let path = reference["fieldRef"]?.text("fieldPath") { return path }
         guard let resource = reference["resourceFieldRef"] else { return nil }

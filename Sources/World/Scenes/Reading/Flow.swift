@@ -6,7 +6,7 @@ package import Simulation
 package struct Flow {
     /// The state of the requests at one instant.
     package struct Reading {
-        /// Whether a request of the last second was answered, and whether one has failed.
+        /// Whether any request in the last second was answered, and whether any failed.
         let isAnswered: Bool
         let isFailing: Bool
         /// How many have failed since the start.
@@ -37,7 +37,7 @@ package struct Flow {
 }
 
 extension [Flow] {
-    /// Nil if no traffic goes to `service`. A frame of a film shows the second after its step.
+    /// Returns the traffic to `service`, or nil if there is none. A film frame shows the second that follows its step.
     func reading(of service: Item, in census: Census) -> Flow.Reading? {
         first { $0.service == service.subject }?.reading(census.instant?.advanced(by: .seconds(1)))
     }

@@ -5,10 +5,10 @@ import Races
 
 /// Describes the objects and events of a `Board` in a few words each.
 struct ObjectWords {
-    /// The length of the UID prefix that distinguishes two objects. Unit: characters.
+    /// How many characters of a UID are shown to distinguish two objects.
     private static let uidLength = 4
 
-    /// `KIND/NAME` of each name that belongs to more than one UID somewhere on the board.
+    /// The `KIND/NAME` strings that belong to more than one UID on the board.
     private let reusedNames: Set<String>
 
     init(_ board: Board) {
@@ -34,8 +34,8 @@ struct ObjectWords {
             pod: item.kind == .pod ? PodMark(item) : nil, thing: item.subject.argument)
     }
 
-    /// For example "+ web-7x9p6" or "web: wants 3". `before` is the object as the actor will have
-    /// it when the event arrives.
+    /// Describes `event`, as in "+ web-7x9p6" or "web: wants 3". `before` is the object as the
+    /// actor will have it when the event arrives.
     func text(of event: Board.Event, after before: Board.Item?) -> Phrase {
         let item = event.item.read
         let name = Phrase(Self.shortName(of: item))
@@ -54,9 +54,9 @@ struct ObjectWords {
         return identity(of: item) + deletion + Self.state(of: item)
     }
 
-    /// The UID of the object and of its owners, where a name alone is ambiguous.
+    /// Returns the shortened UIDs of the object and its owners, but only for those whose name is ambiguous.
     private func identity(of item: Item) -> [Phrase] {
-        // Two pods with one name differ by their nodes, and a row has no room for the UID as well.
+        // Skip pods: two pods with the same name are told apart by their nodes, and a row has no room for the UID too.
         let isReused = item.kind != .pod && reusedNames.contains("\(item.kindName)/\(item.name)")
         let owners = item.metadata.value.list("ownerReferences")
             .filter { reusedNames.contains(Self.name(of: $0)) }
@@ -107,7 +107,7 @@ struct ObjectWords {
         name.replacing(/([0-9a-f]{4})[0-9a-f]{4}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/) { $0.1 + "…" }
     }
 
-    /// Also shortens the hash of a Deployment's template: `web-677c…` and `web-…-xh2zp`.
+    /// Returns the item's short name. A template hash is abbreviated, as in `web-677c…` and `web-…-xh2zp`.
     private static func shortName(of item: Item) -> String {
         guard let hash = item.metadata.label("pod-template-hash") else {
             return shortened(item.name)

@@ -4,7 +4,7 @@ import Phrases
 import Simulation
 
 extension Plot.Actor {
-    /// What a chip calls a controller: `Deployment` for `deployment-controller`.
+    /// The controller's name on its chip, such as `Deployment` for `deployment-controller`.
     var shortName: String {
         switch self {
         case .controller(let name), .other(let name):
@@ -19,7 +19,7 @@ extension Plot.Actor {
 
 /// The captions and labels of a step.
 extension Plot.Step {
-    /// `pod web-…-xh2zp` or `3 pods`.
+    /// Names the objects of `entries`, as in `pod web-…-xh2zp` or `3 pods`.
     static func name(of entries: [History.Entry]) -> Phrase {
         let writes = entries.compactMap(\.write)
         guard let first = writes.first else { return "" }
@@ -50,7 +50,7 @@ extension Plot.Step {
         return Phrase("\(noun) \(name)", "\(chineseNoun) \(name)")
     }
 
-    /// Whether `entries` write only mirror pods, whose creation and removal leave the containers as they are.
+    /// Whether `entries` write only mirror pods. Creating or removing a mirror pod does not affect its containers.
     private static func areMirrorPods(_ entries: [History.Entry]) -> Bool {
         entries.compactMap(\.write).allSatisfy { write in
             write.subject.kind == Pod.kind
@@ -60,10 +60,10 @@ extension Plot.Step {
 
     var objects: Phrase { Self.name(of: entries) }
 
-    /// The nodes of its pods. Order: by name.
+    /// The nodes of the step's pods, sorted by name.
     var nodes: [String] { Set(entries.map(Self.node)).sorted() }
 
-    /// The node of the pod that `entry` has written, or else that of the kubelet that has written it.
+    /// Returns the node of the pod that `entry` wrote, or else the node of the kubelet that made the write.
     static func node(of entry: History.Entry) -> String {
         guard let write = entry.write else { return "" }
         return ((write.new ?? write.old) as? Value)["spec"]["nodeName"].string
@@ -129,7 +129,7 @@ extension Plot.Step {
                 who)
         case (.kubelet, .removes) where !Self.areMirrorPods(entries):
             Phrase("{0} learns of the deletion, and stops the containers.", "{0}得知删除请求，并停止容器。", who)
-        // One reconcile can stand for several events, so their number is not known.
+        // One reconcile can stand for several events, so the number of events is not known.
         case _ where triggers.count > 1:
             Phrase(
                 "{0} gets watch events, the first about {1}.", "{0}收到多个监听事件，第一个是关于 {1} 的。",
@@ -216,7 +216,7 @@ extension Plot.Step {
         }
     }
 
-    /// The writes of `entries`, with the fields that the first of them has changed.
+    /// Lists the writes in `entries`. For the first write, also lists the changed fields.
     static func details(of entries: [History.Entry]) -> [String] {
         let writes = entries.compactMap(\.write)
         return writes.prefix(4).enumerated().flatMap { index, write in

@@ -9,11 +9,11 @@ import Simulation
 /// record   you: create web │ controller: create a, create b │ scheduler: bind a │ kubelet: start a │ scheduler: bind b
 /// steps    you create web  │ the controller creates a and b │ the scheduler binds a and b │ the kubelet starts a
 /// ```
-/// Every step consists of writes, or of refused reconciles, in the `History`. Writes that only update a status are left out,
-/// unless the map shows that status.
+/// Each step consists of writes or refused reconciles from the `History`. A write that only updates a status is
+/// included only if the map shows that status.
 ///
 /// **Invariants**
-/// 1. The first writes of the steps are in the order of the record.
+/// 1. Steps are ordered by the position of their first write in the history.
 /// 2. A step comes after the steps that have caused it, and not before an earlier write to the same object.
 struct Plot {
     /// The author of a write.
@@ -36,11 +36,11 @@ struct Plot {
         /// A kubelet has begun to work on a pod.
         case starts
         case reports(PodMark.Stage)
-        /// A controller's write has failed at the gate with this index. The step has its reconciles in place of writes.
+        /// A controller's write was rejected at gate number `gate`. The step then lists reconciles instead of writes.
         case isRefused(gate: Int)
     }
 
-    /// Writes of one actor that do the same to objects of one kind, at about the same time.
+    /// A group of nearly simultaneous writes by one actor. All of them make the same change to objects of one kind.
     struct Step {
         let actor: Actor
         let deed: Deed
@@ -57,7 +57,7 @@ struct Plot {
     /// The id of the command that starts the plot; nil if no command has done anything.
     private(set) var start: Int?
     private(set) var steps: [Step] = []
-    /// Whether more has happened than the steps have room for.
+    /// Whether some activity was omitted because the plot reached its size limit.
     private(set) var isCutShort = false
 
     /// The most steps of a plot.
@@ -65,7 +65,7 @@ struct Plot {
     /// The most entries of the history that are read.
     private static let entriesMax = 2500
     private static let simultaneous = Duration.seconds(10)
-    /// Writes of these kinds only accompany others.
+    /// Kinds whose writes are only side effects of other writes.
     private static let minorKinds = [
         "Event", "Lease", "Endpoints", "ControllerRevision", "IPAddress",
     ]
@@ -75,8 +75,8 @@ struct Plot {
     /// A plot without steps.
     init() { entries = [] }
 
-    /// Begins with the command `first`, or else with the last one that has changed something or was refused.
-    /// The plot is empty if that command has an id below `earliest`.
+    /// Starts the plot at the command `first`, or else at the last command that changed something
+    /// or was refused. The plot is empty if that command's ID is below `earliest`.
     init(_ history: History, _ exchanges: [Exchange], from first: Int?, notBefore earliest: Int) {
         entries = history.entries
         start = (first ?? lastActing(exchanges)).flatMap { $0 < earliest ? nil : $0 }
@@ -105,8 +105,8 @@ struct Plot {
 
     // MARK: - The beginning
 
-    /// The last command that has written something, was refused, or has caused changes indirectly.
-    /// `power off` and `sleep` send no write. Such a command counts if no command has caused the next write.
+    /// Returns the last command that wrote something, was refused, or caused changes indirectly. An indirect cause is a
+    /// command without a write, such as `power off` or `sleep`, after which the cluster wrote something by itself.
     private func lastActing(_ exchanges: [Exchange]) -> Int? {
         let refused = Set(exchanges.filter(\.isRefused).map(\.command))
         let readers = Set(exchanges.filter { $0.request?.isWrite == false }.map(\.command))
@@ -134,7 +134,7 @@ struct Plot {
     // MARK: - The steps
 
     private mutating func gather(_ window: ArraySlice<History.Entry>) {
-        // `origins` has the last step that each entry depends on, and `touches` the last step that wrote each object.
+        // `origins` maps each entry to the last step that it depends on. `touches` maps each object to its last step.
         var origins: [Int: Int] = [:]
         var touches: [History.Subject: Int] = [:]
         var told: Set<Int> = []
@@ -187,7 +187,7 @@ struct Plot {
         }
     }
 
-    /// The index of the gate that has refused a write of `reconcile`, read from the error; nil if none has.
+    /// Returns the index of the gate that refused a write of `reconcile`, based on the error; nil if no gate did.
     private static func gate(refusing reconcile: History.Reconcile) -> Int? {
         guard let failure = reconcile.failure else { return nil }
         if failure.contains("is forbidden: User") { return 1 }
@@ -242,7 +242,7 @@ struct Plot {
             ? nil : .changes
     }
 
-    /// The parts of an object whose change is worth a step.
+    /// Returns the parts of an object that matter to a film. A change to one of these parts becomes a step.
     private static func essence(of item: Item) -> [Value?] {
         [item.spec, item.value["data"], item.status["phase"]]
             + (item.kind == .node ? [item.condition("Ready")["status"]] : [])
@@ -253,14 +253,14 @@ struct Plot {
 }
 
 extension History.Reconcile {
-    /// The error with which it has ended; nil if it has succeeded.
+    /// The error with which the reconcile ended; nil if it succeeded.
     var failure: String? {
         findings.last { $0.hasPrefix("failed: ") }.map { String($0.dropFirst(8)) }
     }
 }
 
 extension History.Entry {
-    /// The id of the typed command that has caused it directly; nil for any other cause.
+    /// The ID of the typed command that directly caused this entry; nil for any other cause.
     var command: Int? { if case .command(let id)? = cause { id } else { nil } }
 }
 

@@ -6,7 +6,7 @@ import Simulation
 
 /// What a map shows of a pod.
 struct PodMark {
-    /// Where a pod is in its life. Order: the more urgent states come first.
+    /// The stage of a pod's life cycle. More urgent stages come first.
     enum Stage: Hashable, Comparable {
         /// Its container still runs, although the API server no longer has the pod.
         case forgotten
@@ -14,18 +14,18 @@ struct PodMark {
         /// The scheduler has found no node for it.
         case unschedulable
         case waiting
-        /// It has a node, whose kubelet has not reported on it yet.
+        /// The pod has a node, but that node's kubelet has not reported on the pod yet.
         case bound
         case starting, leaving, ready, done
     }
 
     let subject: History.Subject
-    /// Its name with an ellipsis for the hash of its template: `web-…-xh2zp`.
+    /// The pod's name with an ellipsis in place of the template hash, such as `web-…-xh2zp`.
     let label: String
     /// Empty while the pod has no node.
     let node: String
     let stage: Stage
-    /// As `kubectl get pods` prints it.
+    /// The pod's status as `kubectl get pods` prints it.
     let status: String
     /// The name of its controller; empty for a pod without one.
     let owner: String
@@ -59,7 +59,7 @@ struct PodMark {
         family = short(owner, "")
         address = item.spec["hostNetwork"] == true ? "" : item.status.text("podIP")
         created = metadata.value.text("creationTimestamp")
-        // `Init:1/2`
+        // Match a status such as `Init:1/2`.
         let isInitializing = status.hasPrefix("Init:") && status.contains("/")
         stage =
             if metadata.isBeingDeleted {
@@ -96,13 +96,13 @@ struct PodMark {
             && isMirror(pod)
     }
 
-    /// Whether `pod` is only the copy of a static pod in the API server.
+    /// Whether `pod` is a mirror pod, which is the API server's copy of a static pod.
     static func isMirror(_ pod: Item) -> Bool {
         pod.metadata.annotation("kubernetes.io/config.mirror") != nil
     }
 
     var name: String { subject.name }
-    /// A forgotten pod may have the name of a pod that exists.
+    /// The pod's ID. A forgotten pod gets a prefix, because it may have the same name as an existing pod.
     var id: String { (stage == .forgotten ? "forgotten on \(node): " : "") + subject.argument }
     /// What a click inspects. For a forgotten pod, that is its node.
     var thing: String { stage == .forgotten ? "node/\(node)" : id }
@@ -173,7 +173,7 @@ struct Palette {
     /// The hue of each `NAMESPACE/OWNER`.
     private var hues: [String: Int] = [:]
 
-    /// An owner's name decides its colour, unless an older owner has taken it. `pods` are oldest first.
+    /// Derives each owner's colour from its name, and avoids the colours of older owners. Pass `pods` oldest first.
     init(_ pods: some Sequence<PodMark>) {
         for pod in pods where !pod.owner.isEmpty && !pod.isOfSystem && hues[pod.ownerKey] == nil {
             let first = pod.owner.utf8.reduce(0) { ($0 * 31 + Int($1)) % 9973 }
@@ -187,7 +187,7 @@ struct Palette {
     func hue(of pod: PodMark) -> Int? { hues[pod.ownerKey] }
     func hue(of owner: Item) -> Int? { hues["\(owner.namespace)/\(owner.name)"] }
 
-    /// The colour at `index` among those that no owner has; nil if there are too few.
+    /// Returns the unused colour at `index`; nil if too few colours are unused.
     func spareHue(_ index: Int) -> Int? {
         (0..<Self.count).filter { !hues.values.contains($0) }.dropFirst(index).first
     }
@@ -202,8 +202,8 @@ struct Palette {
         ).inTerminal(pod.summary, tone: isStuck ? .bad : nil)
     }
 
-    /// At most `capacity` shapes for `pods`. If there are more pods, those of one owner and stage share a
-    /// shape that counts them. `place` makes the id of such a shape unique. `text` is a pod in the terminal.
+    /// Returns at most `capacity` shapes for `pods`. If there are more pods, pods with the same owner and stage share
+    /// one shape, which shows their count. `place` makes that shape's ID unique. `text` formats a pod for the terminal.
     func shapes(
         of pods: [PodMark], at place: String, capacity: Int, text: (PodMark) -> Phrase,
         box: (_ index: Int, _ count: Int) -> Rect
@@ -230,7 +230,7 @@ struct Palette {
         }
     }
 
-    /// Moves the node's name at the end of a static pod's name to the second line, if that line is free.
+    /// Moves the node-name suffix of a static pod's name to the second line, if that line is free.
     private static func wrapped(_ shape: Shape, of pod: PodMark) -> Shape {
         shape.with {
             guard $0.note.isEmpty, pod.label.hasSuffix("-" + pod.node) else { return }

@@ -4,7 +4,7 @@ import Encoding
 import Etcd
 import Simulation
 
-/// The logs of the etcd members that run, and the entries in them that are worth showing.
+/// The logs of the running etcd members, and the entries that are worth showing.
 struct RaftLogs {
     private struct Log {
         let lines: Set<LogLine>
@@ -18,7 +18,7 @@ struct RaftLogs {
     private static let shownMax = 7
 
     private var logs: [String: Log] = [:]
-    /// Order: by index, and then by term.
+    /// The entries to show, sorted by index and then by term.
     let shown: [LogLine]
 
     /// `typed` are the names of the objects that commands have written.
@@ -33,7 +33,7 @@ struct RaftLogs {
         let all = logs.values.reduce(into: Set<LogLine>()) { $0.formUnion($1.lines.union($1.lost)) }
             .sorted { ($0.index, $0.term) < ($1.index, $1.term) }
         let written = all.filter { !$0.isRoutine }
-        // Keys that somebody has put by hand come first, and then the objects that were written last.
+        // Prefer keys that a user wrote by hand, and then the most recently written objects.
         let own = written.filter { $0.key?.hasPrefix("/registry/") == false }.suffix(
             Self.shownMax - 2)
 
@@ -59,12 +59,12 @@ struct RaftLogs {
         line.index <= logs[member]?.commitIndex ?? 0
     }
 
-    /// Whether `member` has `line`. A member that is down counts as having it, unless another has lost it.
+    /// Whether `member` has `line`. A stopped member is assumed to have every line that no running member has lost.
     func has(_ line: LogLine, _ member: String) -> Bool {
         guard let log = logs[member] else {
             return !logs.values.contains { $0.lost.contains(line) }
         }
-        // A member that got a snapshot has the effect of an entry without the entry.
+        // A member that received a snapshot has an entry's effect, but not the entry itself.
         return log.lines.contains(line)
             || isCommitted(line, member) && !log.lines.contains { $0.index == line.index }
     }

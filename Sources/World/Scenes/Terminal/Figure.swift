@@ -2,7 +2,7 @@ import Phrases
 
 /// One block of the terminal's picture: a shape, or neighbouring links, gauges or items.
 struct Figure {
-    /// Never empty.
+    /// The figure's shapes. Never empty.
     let shapes: [Shape]
 
     var words: Words { shapes[0].words }
@@ -17,7 +17,7 @@ struct Figure {
         }
     }
 
-    /// The texts of its items. The first one begins with their common heading.
+    /// The texts of the figure's items. The first text begins with the heading that the items share.
     var items: [Phrase] {
         let heading = words.value.isEmpty ? "" : words.value + Phrase(": ", "：")
         return [heading + words.text] + shapes.dropFirst().map(\.words.text)
@@ -59,11 +59,11 @@ extension [Shape] {
 }
 
 extension Scene {
-    /// With the typed line and the next prompt, this fills a terminal of 30 rows.
+    /// The most rows of a picture. With the typed line and the next prompt, this fills a terminal of 30 rows.
     private static let rowsMax = 28
 
-    /// The shapes, with the longest lists of watchers that fit the screen in every language. The
-    /// watchers get their room before the box that they watch.
+    /// The shapes, with the watchers' lists shortened just enough to fit the screen in every language. If space is
+    /// short, the list in the watched box is shortened before the watchers' lists.
     var fittedShapes: [Shape] {
         guard let index = shapes.firstIndex(where: { $0.words.style == .watchers }) else {
             return shapes

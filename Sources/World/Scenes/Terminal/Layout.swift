@@ -22,12 +22,12 @@ struct Layout {
     }
 
     static let width = 80
-    /// Boxes that would be narrower go into a further row. Unit: columns.
+    /// The minimum width of a box, in columns. Boxes that would be narrower move to a new row.
     private static let narrowestBox = 25
     private static let barWidth = 10
 
     private(set) var marks: [Mark] = []
-    /// Unit: rows.
+    /// The layout's height, in rows.
     private(set) var height = 0
     private let language: Language
 
@@ -37,7 +37,7 @@ struct Layout {
         height = place(shapes, at: Point(x: 0, y: top), width: Self.width)
     }
 
-    /// Each of these methods returns the first row below what it has placed.
+    /// This method and the following ones each return the first row below the content that they have placed.
     private mutating func place(_ shapes: [Shape], at origin: Point, width: Int) -> Int {
         shapes.figures.reduce(origin.y) { y, figure in
             let point = Point(x: origin.x, y: y)
@@ -97,7 +97,7 @@ struct Layout {
         return point.y + lines.count
     }
 
-    /// Splits a name that is too long for a line, after punctuation or before a capital letter.
+    /// Splits a name that is too long for a line. Breaks come after punctuation or before a capital letter.
     private static func broken(_ word: Substring, to width: Int) -> String {
         guard word.count > width, word.allSatisfy(\.isASCII) else { return String(word) }
         let parts = word.matches(of: /[^\/.:=,-]*[\/.:=,-]*/).map(\.output).flatMap { part in
@@ -136,7 +136,7 @@ struct Layout {
         }
     }
 
-    /// The title stands in the upper edge if it fits there.
+    /// The title is placed in the top border if it fits there.
     private mutating func fill(_ shape: Shape, at origin: Point, width: Int) -> Int {
         let box = shape.words
         let title = (box.tone.sign.map { $0 + " " } ?? "") + box.text.text(in: language)
@@ -194,7 +194,7 @@ struct Layout {
         return write(words, .plain, at: Point(x: origin.x + 2, y: y), width: width - 2)
     }
 
-    /// The label lies on the wire, and the cargo stands below it.
+    /// The label is placed on the wire, and the cargo below the wire.
     private mutating func place(_ wire: Shape.Wire, at origin: Point, width: Int) -> Int {
         let end = Point(x: origin.x + width - 1, y: origin.y)
         marks.append(

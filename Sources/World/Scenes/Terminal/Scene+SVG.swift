@@ -43,7 +43,7 @@ private enum SVG {
         case .text(let point, let text, let tone, let isTitle):
             let words = text.trimmed
             if words.isEmpty { return "" }
-            // A text between spaces is the label of a line, and gets a white background.
+            // A text padded with spaces is the label of a line, and gets a white background.
             let isLabel = text.hasPrefix(" ")
             let ground =
                 "<rect x=\"\(x(point.x))\" y=\"\(y(point.y) + 2)\" width=\"\(TextWidth.columns(text) * cellWidth)\" height=\"\(cellHeight - 4)\" rx=\"4\" fill=\"#fff\"/>"

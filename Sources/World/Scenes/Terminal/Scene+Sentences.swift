@@ -1,7 +1,7 @@
 package import Phrases
 
 extension Scene {
-    /// The picture for a screen reader: one line for each thing that it shows, in its order.
+    /// Describes the picture for a screen reader, with one line for each thing that the picture shows, in order.
     package func sentences(in language: Language) -> [String] {
         ([title] + Self.sentences(of: fittedShapes)).map { sentence in
             let text = sentence.text(in: language)
@@ -69,7 +69,7 @@ extension Scene {
             + (hasBoxes ? [Phrase("End of ", "以上属于 ") + title] : [])
     }
 
-    /// The titles of the first boxes among `figures`.
+    /// Returns the box titles of the first figure in `figures` that has boxes.
     private static func titles(_ figures: some Sequence<Figure>) -> Phrase {
         figures.first { !$0.boxes.isEmpty }.map { .list($0.boxes.map(\.words.text)) }
             ?? Phrase("here", "此处")

@@ -8,8 +8,8 @@ import Simulation
 
 /// Checks the states that describe an object's behaviour: `works`, `selects` and `rolls out`.
 extension ConditionChecker {
-    /// How long a container must have run before its workload `works`. By then, a failing liveness
-    /// probe with typical settings would have restarted the container.
+    /// How long a container must have run before its workload is in the state `works`. By then, a
+    /// failing liveness probe with typical settings would have restarted the container.
     private static let provenUptime = Duration.seconds(90)
 
     private var reader: ClusterReader { ClusterReader(cluster) }
@@ -76,8 +76,8 @@ extension ConditionChecker {
             "它的选择器是 `\(own)`，而这些 Pod 的标签是 `\(theirs)`")
     }
 
-    /// Returns how many pods of `deployment` were missing at the worst moment of its last rollout.
-    /// Pods that were missing already when the rollout began do not count.
+    /// Returns the peak number of unavailable pods during the last rollout of `deployment`. Pods that were already
+    /// unavailable when the rollout began are excluded.
     func mostUnavailable(inLastRolloutOf deployment: Value) -> Int {
         let versions = versions(of: deployment, sinceChangeAt: "{.spec.template}").reversed()
         func available(_ version: Value) -> Int { version["status"]["availableReplicas"].int ?? 0 }

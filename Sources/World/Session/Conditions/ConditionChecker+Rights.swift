@@ -9,7 +9,7 @@ extension ConditionChecker {
         "clustertrustbundles", "selfsubjectaccessreviews", "selfsubjectreviews",
         "selfsubjectrulesreviews",
     ]
-    /// The first parts of the paths that everybody may get.
+    /// The first segments of the paths that every user may GET.
     private static let publicPaths: Set<String> = [
         "api", "apis", "healthz", "livez", "readyz", "version", "openapi", ".well-known", "openid",
     ]

@@ -60,7 +60,7 @@ struct ConditionChecker: Sendable {
         }
     }
 
-    /// Holds if one of `objects` meets `condition`. Objects that every cluster has do not count.
+    /// Checks whether any of `objects` meets the condition. Objects that exist in every cluster are ignored.
     private func judge(anyOf objects: [Value], _ condition: StateCondition) -> ConditionOutcome {
         let outcomes = objects.compactMap { object -> ConditionOutcome? in
             var named = condition
@@ -219,12 +219,12 @@ struct ConditionChecker: Sendable {
         (try? JSONPath(parsing: path)).flatMap { try? $0.render(object) } ?? ""
     }
 
-    /// The object's versions since `path` last changed, as far as the history has them.
+    /// Returns the object's versions in the history, back to the last change of the field at `path`.
     func versions(of object: Value, sinceChangeAt path: String) -> [Value] {
         let uid = object["metadata"]["uid"]
         let written = machine.simulation.history.entries.reversed().lazy
             .compactMap { $0.write?.new as? Value }.filter { $0["metadata"]["uid"] == uid }
-        // `kubectl replace` drops an annotation until its controller sets it again. Ignore that gap.
+        // `kubectl replace` drops an annotation until its controller sets it again. Ignore those versions.
         let all = ([object] + written).map { (version: $0, text: Self.text(at: path, in: $0)) }
         let now = all.first { !$0.text.isEmpty }?.text ?? ""
         let oldest = all.prefix { [now, ""].contains($0.text) }.lastIndex { $0.text == now } ?? 0
@@ -296,7 +296,7 @@ struct ConditionChecker: Sendable {
             ? .holds : .differs("`\(command)` shows no \(text)", "`\(command)` 没有显示 \(text)")
     }
 
-    /// How much of an output a failure message quotes. Unit: characters.
+    /// How many characters of an output a failure message quotes.
     private static let quotedOutput = 200
 
     private func judge(_ output: String, of condition: StateCondition, _ test: StateCondition.Test)

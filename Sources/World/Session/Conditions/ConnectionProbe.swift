@@ -19,7 +19,7 @@ package struct ConnectionProbe {
     private struct End {
         let address: IPv4Address
         var pod: Pod?
-        /// The pod's namespace, if the cluster does not have it.
+        /// A placeholder for the pod's namespace; set only if the cluster does not have that namespace.
         var newNamespace: Namespace?
     }
 
@@ -39,7 +39,7 @@ package struct ConnectionProbe {
         namespaces = Self.objects("namespaces", of: cluster).map { Namespace($0) }
     }
 
-    /// Whether `connections` are as claimed. The reason names the first connection that is not.
+    /// Checks the claim `connections`. On failure, the reason names the first connection that contradicts the claim.
     package func check(_ connections: Connections) -> ConditionOutcome {
         if namespaces.isEmpty { return .differs("the API server does not run", "API 服务器没有运行") }
         for peer in connections.sources + connections.targets {

@@ -1,7 +1,7 @@
 import Encoding
 
 extension Connections {
-    /// Reads what `description` writes; nil for any other text.
+    /// Parses the format that `description` writes. Returns nil for any other text.
     init?(parsing text: String) {
         guard let match = text.wholeMatch(of: /(.+) (can|cannot) reach (.+) on (.+)/),
             let sources = Self.items(of: match.1, Peer.init(parsing:)),

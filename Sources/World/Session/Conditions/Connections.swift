@@ -9,7 +9,7 @@ package import PodNetwork
 /// new pod, new pod in new namespace, foreign copy of pod/api cannot reach pod/db on 80
 /// ```
 package struct Connections: Sendable, Hashable, CustomStringConvertible {
-    /// One end of a connection. Only a `workload` must exist in the cluster.
+    /// One end of a connection. A `workload` must exist in the cluster, but the other kinds of peer need not.
     package enum Peer: Sendable, Hashable, CustomStringConvertible {
         case workload(Workload)
         /// A pod with the labels of a workload's pods, in a new namespace.
@@ -76,7 +76,7 @@ package struct Connections: Sendable, Hashable, CustomStringConvertible {
         self.areAllowed = areAllowed
     }
 
-    /// Each source with each target, except for a workload with itself.
+    /// All pairs of a source and a target, except a workload paired with itself.
     package var pairs: [(source: Peer, target: Peer)] {
         sources.flatMap { source in targets.map { (source: source, target: $0) } }.filter {
             if case .workload = $0.source { $0.source != $0.target } else { true }
@@ -120,7 +120,7 @@ extension Connections.Peer {
         }
     }
 
-    /// Labels as a selector writes them: `app=db,tier=back`.
+    /// Formats `labels` as a selector, such as `app=db,tier=back`.
     package static func text(of labels: [String: String]) -> String {
         labels.map { "\($0.key)=\($0.value)" }.sorted().joined(separator: ",")
     }

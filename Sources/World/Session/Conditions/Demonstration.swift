@@ -1,16 +1,16 @@
 import Encoding
 package import Phrases
 
-/// A command with the result that it must give: the test `run COMMAND`.
+/// A command and its required result, as in the test `run COMMAND`.
 package struct Demonstration: Sendable, Hashable {
-    /// The command line, then its continuation lines or the input for the shell that it opens.
+    /// The command line, followed by its continuation lines or by the input for a shell that the command opens.
     package var input: [String]
-    /// For each of these texts, one line of the output must have the text's words in the same order.
+    /// The expected texts. The words of each text must appear, in order, within a single output line.
     package var shown: [String] = []
     /// Whether the command must fail. Otherwise it must succeed.
     package var fails = false
 
-    /// How much of an output a sentence quotes. Unit: characters.
+    /// How many characters of an output a message quotes.
     private static let longestQuote = 160
 
     /// The text that separates the expected result from the actual result in a message.
@@ -23,7 +23,7 @@ package struct Demonstration: Sendable, Hashable {
         text.split { !$0.isLetter && !$0.isNumber }
     }
 
-    /// Returns a sentence that says how `result` differs from what is wanted; nil if it does not.
+    /// Describes how `result` differs from the expected result. Returns nil if they match.
     ///
     /// - Parameter shown: The property `shown`, with its references replaced by their values.
     func difference(from result: ConsoleResult, shown: [String]) -> Phrase? {
@@ -47,7 +47,7 @@ package struct Demonstration: Sendable, Hashable {
             + Self.outcome(of: result, statesStatus: result.hasFailed != fails)
     }
 
-    /// Returns only the actual result from the message `difference`, without the expected result.
+    /// Extracts the actual result from the message `difference`, and drops the part about the expected result.
     package static func finding(in difference: String, _ language: Language) -> String? {
         difference.firstRange(of: contrast[language]).map {
             Phrase("The test's command ", "测试命令")[language] + difference[$0.upperBound...]

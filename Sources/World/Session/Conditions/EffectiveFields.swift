@@ -2,7 +2,7 @@ package import API
 package import Cluster
 import Encoding
 
-/// Adds computed fields to an object, so that one `Setting` accepts each way to write the same thing.
+/// Adds computed fields to an object, so that one `Setting` accepts all equivalent ways to write a field.
 ///
 /// | field | content |
 /// | --- | --- |
@@ -22,7 +22,7 @@ package struct EffectiveFields {
     private let namespace: String
     private let object: Value
 
-    /// A value that matches each wanted value.
+    /// A wildcard that matches any expected value.
     static let anyValue: Value = "(any)"
 
     package init(of object: Value, in cluster: Cluster) {

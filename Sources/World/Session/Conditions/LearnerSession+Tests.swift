@@ -7,10 +7,10 @@ import Phrases
 import Simulation
 import UserFiles
 
-/// Runs a *test*: a condition that is checked on a copy of the cluster, where commands may be typed
-/// and time may pass without the learner noticing.
+/// Runs a *test*. A test is a condition that is checked on a copy of the cluster, so it can type commands and let time
+/// pass without affecting the learner.
 extension LearnerSession {
-    /// Much higher than a test needs, so that a slow machine gives the same outcome.
+    /// A test's time limit. It is much higher than necessary, so that the outcome does not depend on machine speed.
     private static let testSeconds = 120
     fileprivate static let testTerminal = "test"
     /// How long a test waits for a state. The kubelet's longest back-off is five minutes.
@@ -19,7 +19,7 @@ extension LearnerSession {
     /// to 90 seconds to update.
     private static let pausesOfTries = [0, 10, 30, 60]
 
-    /// How long a claim needs to be bound, and a database to accept connections.
+    /// The time allowed for a claim to be bound and for a database to start accepting connections.
     private static let startTime = Duration.seconds(10)
 
     /// Runs `test` in a forked copy of the process. Returns nil if this process cannot be copied.
@@ -73,7 +73,7 @@ extension LearnerSession {
                     demonstration.difference(from: $0, shown: shown ?? demonstration.shown)
                 }
             difference = differences.contains(nil) ? nil : differences.last ?? nil
-            // If a command that should fail has created an object, a second try would fail for that reason.
+            // If a command that should fail has created an object, a retry would fail only because that object exists.
             let hasCreated = demonstration.fails && !result.record.writes.isEmpty
             if difference == nil || result.wasInterrupted || hasCreated { break }
         }
@@ -100,7 +100,7 @@ extension LearnerSession {
         }
     }
 
-    /// Prepares this session's own cluster as for `test`, and returns the results of typing `input` twice.
+    /// Runs the preparation of `test` on this session's own cluster, then types `input` twice and returns both results.
     package func results(of input: [String], preparedFor test: StateCondition) -> [ConsoleResult] {
         let console = SessionConsole(self)
         prepare(test, on: console)
@@ -110,8 +110,8 @@ extension LearnerSession {
         }
     }
 
-    /// Opens a shell as the administrator, whatever the learner has done to `~/.kube/config`, and
-    /// types the test's `first:` commands.
+    /// Opens a shell as the administrator, regardless of the learner's changes to `~/.kube/config`,
+    /// and types the test's `first:` commands.
     private func prepare(_ test: StateCondition, on console: SessionConsole) {
         func settle() {
             pause(for: Self.startTime)
@@ -129,7 +129,7 @@ extension LearnerSession {
 }
 
 extension SessionConsole {
-    /// Types `input` at the test's terminal. If its first line opens a shell, the result is that of
+    /// Types `input` at the test's terminal. If the first line opens a shell, returns the result of
     /// the line before `exit`.
     fileprivate func type(forTest input: [String]) -> ConsoleResult {
         let terminal = LearnerSession.testTerminal

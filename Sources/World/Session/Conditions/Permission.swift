@@ -20,14 +20,14 @@ package struct Permission: Sendable, Hashable, CustomStringConvertible {
             resources: String(match.2).parts(between: ","), namespace: match.3.map(String.init))
     }
 
-    /// Whether it includes `verb` on `resource`. A `*` in its lists stands for any text.
+    /// Whether this permission includes `verb` on `resource`. A `*` in its lists matches any text.
     package func allows(_ verb: String, on resource: String) -> Bool {
         verbs.contains(where: verb.fits(wildcard:))
             && resources.contains(where: resource.fits(wildcard:))
     }
 
-    /// Whether a request can have `verb` on `resource`. A role may grant `list` on `pods/log`, but
-    /// that allows nothing, because a subresource belongs to one object.
+    /// Whether any request can use `verb` on `resource`. For example, a role may grant `list` on `pods/log`, but no
+    /// such request exists, because a subresource belongs to one object.
     package static func isRequest(_ verb: String, on resource: String) -> Bool {
         guard let subresource = resource.splitOnce("/")?.1, verb != "*", !resource.hasPrefix("/")
         else { return true }

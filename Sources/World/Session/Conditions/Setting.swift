@@ -4,7 +4,7 @@ import Encoding
 package import Phrases
 import Simulation
 
-/// A field that an object must set, or must not set, in any of the equivalent ways to write it.
+/// A field that an object must set, or must not set. All equivalent ways to write the field are recognized.
 ///
 /// ```
 /// sets spec.replicas to 3
@@ -12,7 +12,7 @@ import Simulation
 /// sets spec.containers.env to {"name":"COLOR","value":"blue"}
 /// sets no spec.taints to {"key":"gpu"}
 /// ```
-/// A list matches if one of its items does, and an object may have further members. The setting is
+/// A list matches if any of its items matches. An object matches even if it has additional members. The setting is
 /// compared with the object's `EffectiveFields`.
 package struct Setting: Sendable, Hashable, CustomStringConvertible {
     package let keys: [String]
@@ -20,10 +20,10 @@ package struct Setting: Sendable, Hashable, CustomStringConvertible {
     package private(set) var value: Value?
     package var isNegated = false
 
-    /// How much of a value a sentence quotes. Unit: characters.
+    /// How many characters of a value a message quotes.
     private static let longestQuote = 120
 
-    /// Creates the setting that `pattern`, a part of an object, describes. An empty object stands for any value.
+    /// Creates a setting from `pattern`, which is a partial object. An empty object matches any value.
     package init(_ pattern: Value) {
         var keys: [String] = []
         var rest = pattern
@@ -92,7 +92,7 @@ package struct Setting: Sendable, Hashable, CustomStringConvertible {
             "has \(quoted.joined(separator: " and "))", "有 \(quoted.joined(separator: "、"))")
     }
 
-    /// Returns the member `key` of `object`. A quota may say `requests.cpu` for `cpu`, and `count/pods` for `pods`.
+    /// Returns the member `key` of `object`. In a quota, `requests.cpu` means `cpu`, and `count/pods` means `pods`.
     private static func member(_ key: String, of object: Value) -> Value? {
         let plain = String(key.trimmingPrefix("requests.").trimmingPrefix("count/"))
         return object[key] ?? object[plain] ?? object["requests." + plain]
@@ -122,7 +122,7 @@ package struct Setting: Sendable, Hashable, CustomStringConvertible {
         }
     }
 
-    /// Returns a schedule's next run for instants that are spread over all hours and days of a year.
+    /// Returns the next run of `schedule` for many sample instants. The samples cover all hours and days of a year.
     private static func runs(of schedule: String) -> [SimulatedInstant?] {
         let parsed = try? CronSchedule(schedule)
         return stride(from: 0, to: 366 * 86_400, by: 25_980).map {
@@ -135,7 +135,7 @@ package struct Setting: Sendable, Hashable, CustomStringConvertible {
     /// The last keys of the path, which identify the field in messages: `resources.limits.cpu`.
     package var label: String {
         let start = keys.dropLast().lastIndex { ["spec", "containers", "metadata"].contains($0) }
-        // Messages name the real field from which an effective field is computed.
+        // In messages, show the manifest's field (`command`) instead of the derived one (`commandLine`).
         let usual = [
             "commandLine": "command", "mounts": "volumeMounts",
             "requiredNodeLabels": "nodeSelector",
@@ -168,7 +168,7 @@ package struct Setting: Sendable, Hashable, CustomStringConvertible {
             return found
         }
         let shared = members.filter { wanted[$0.name] != nil }
-        // If a member is missing, show the whole object: it may have `value` instead of `valueFrom`.
+        // If a member is missing, show the whole object: the object may have `value` instead of `valueFrom`.
         return shared.count < wanted.object?.count ?? 0
             ? found
             : .object(Object(shared.map { ($0.name, part(of: $0.value, like: wanted[$0.name])) }))
@@ -190,7 +190,7 @@ package struct Setting: Sendable, Hashable, CustomStringConvertible {
 }
 
 extension ImageReference {
-    /// Whether this is the image `wanted`, under any of its names. Without a tag or digest, `wanted` stands for all tags.
+    /// Whether this is the image `wanted`, under any of its names. Without a tag or digest, `wanted` matches all tags.
     func fits(_ wanted: String) -> Bool {
         let namesVersion = wanted.parts(between: "/").last?.hasPart(":") == true
         let image = ImageReference(wanted)

@@ -21,7 +21,7 @@ package import Phrases
 /// ```
 package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     package enum Test: Sendable, Hashable {
-        /// A pod's phase with all containers ready, or the type of a true condition.
+        /// The pod is in this phase with all containers ready, or the object has a true condition of this type.
         case isInState(String)
         /// The object exists.
         case exists
@@ -35,7 +35,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         case prints(String)
         /// A container of the pod, or of the workload's template, has this image under any of its names.
         case runs(image: String)
-        /// The number at `path` stayed within `bound` in every version since the field `since` last changed.
+        /// The number at `path` has stayed within `bound` ever since the last change to the field `since`.
         case kept(path: String, bound: Bound, since: String)
         /// The user or group has only these permissions.
         case mayOnly([Permission])
@@ -77,7 +77,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
 
     /// The kind as typed after kubectl: `pod`, `po`, `configmap`. Empty for a command or connections.
     package var kind: String
-    /// `*` stands for any one object of the kind.
+    /// The object's name. `*` matches any one object of the kind.
     package var name: String
     package var namespace: String
     /// The command line, for `shows` and `prints`.
@@ -185,7 +185,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         return nil
     }
 
-    /// Whether the condition restricts a solution. Such a condition may hold from the start.
+    /// Whether the condition only limits how a task may be solved. Such a condition may hold from the start.
     package var isRestriction: Bool {
         switch test {
         case .kept, .mayOnly, .connections, .rollsOut: true
@@ -195,8 +195,8 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         }
     }
 
-    /// The expected and the actual state, given the `reason` why the condition does not hold. For
-    /// `prints`, neither text includes the command.
+    /// Returns the expected and the actual state, given the `reason` why the condition does not
+    /// hold. For `prints`, neither text includes the command.
     package func comparison(_ reason: Phrase, in language: Language) -> (
         expected: String, found: String
     ) {
@@ -210,7 +210,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         return (pattern, String(found.trimmingPrefix(printing("").text(in: language))))
     }
 
-    /// The reason why a condition does not hold if `object`, such as `pod/web`, does not exist.
+    /// Returns the failure reason for a missing `object`, such as `pod/web`.
     package static func absence(of object: String) -> Phrase {
         Phrase("there is no \(object)", "\(object) 不存在")
     }
@@ -280,7 +280,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     }
 }
 
-/// Reads a length of time: `30s`, `2m`, `1h30m`, `500ms`; nil for anything else or nothing.
+/// Parses a duration such as `30s`, `2m`, `1h30m` or `500ms`. Returns nil for any other text, including empty text.
 package func parseDuration(_ text: some StringProtocol) -> Duration? {
     var total: Duration = .zero
     var rest = Substring(text)
@@ -304,7 +304,7 @@ package func parseDuration(_ text: some StringProtocol) -> Duration? {
 }
 
 extension String {
-    /// Whether the text is `pattern`, in which `*` stands for any text.
+    /// Whether the text matches `pattern`, in which `*` matches any text.
     package func fits(wildcard pattern: String) -> Bool {
         let pieces = pattern.parts(between: "*")
         guard pieces.count > 1, let first = pieces.first, let last = pieces.last else {

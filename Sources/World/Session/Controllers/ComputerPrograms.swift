@@ -3,7 +3,7 @@ import Encoding
 import Races
 import UserFiles
 
-/// Runs the programs of the workspace folder that the learner has named with `--allow-program`.
+/// Runs programs from the workspace folder, if the learner has allowed them with `--allow-program`.
 ///
 /// A program's `name` is its path below the workspace folder.
 package final class ComputerPrograms {
@@ -11,12 +11,12 @@ package final class ComputerPrograms {
     private let allowed: Set<String>
     /// Returns whether Ctrl-C has been pressed.
     private let isInterrupted: () -> Bool
-    /// The processes of the programs that answer one line for each input, by the program's name.
+    /// The processes of long-running programs, by program name. Such a program prints one line for each input.
     private var living: [String: any RunningProgram] = [:]
 
-    /// Allows the files and folders `paths`, each relative to the workspace or to the current folder. They need not exist yet.
+    /// Allows files and folders, which need not exist yet. Each path is relative to the workspace or current folder.
     ///
-    /// - Throws: If one of them is outside the workspace, or is a script that runs in the simulation.
+    /// - Throws: If a path is outside the workspace, or names a script that runs in the simulation.
     package init(
         allowing paths: [String], in workspace: Workspace, isInterrupted: @escaping () -> Bool
     ) throws(Workspace.Failure) {
@@ -43,7 +43,7 @@ package final class ComputerPrograms {
         self.isInterrupted = isInterrupted
     }
 
-    /// The absolute `path` without `.` and `..`. Links stay, because a program is allowed under its own name.
+    /// Removes `.` and `..` from the absolute `path`. Links are not resolved, because programs are allowed by name.
     private static func normal(_ path: String) -> String {
         let parts = path.split(separator: "/").reduce(into: [Substring]()) { parts, part in
             if part == ".." { _ = parts.popLast() } else if part != "." { parts.append(part) }
@@ -117,10 +117,10 @@ package final class ComputerPrograms {
         }
     }
 
-    /// The words of a first line such as `#!/usr/bin/env python3`. Using them spares the learner `chmod +x`.
+    /// Parses a shebang line such as `#!/usr/bin/env python3`, so that the learner need not run `chmod +x`.
     ///
-    /// - Returns: No words for an executable binary; nil for any other file without such a line,
-    ///   which the system would hand to `/bin/sh`, whatever its language.
+    /// - Returns: An empty list for an executable binary. Nil for any other file without a shebang
+    ///   line, because the system would pass that file to `/bin/sh` regardless of its language.
     private static func interpreter(of path: String) -> [String]? {
         let head = (try? FilePlace(path: path).head(256)) ?? []
         let line = TextFile.lossyText(head).prefix { !$0.isNewline }

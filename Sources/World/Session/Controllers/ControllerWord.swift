@@ -8,13 +8,13 @@ import Races
 import Simulation
 import Userland
 
-/// `controller NAME FILE`: puts a learner's program in the place of a built-in component, or makes it the controller of a kind.
+/// `controller NAME FILE`: runs a learner's program in place of a built-in component, or as the controller of a kind.
 ///
 /// Plain `controller` shows the last run of each program, and `--input` prints the input of that run.
 struct ControllerWord: Applet {
     static let usage =
         "[NAME FILE [--watch KIND,...] | NAME --builtin | NAME --input], where NAME is scheduler or a kind, such as replicaset"
-    /// How long a program gets to list and sync, so that its first failure is shown at once.
+    /// How long the command waits for a program to list and sync, so that an initial failure is shown at once.
     private static let startTime = Duration.milliseconds(200)
 
     let cluster: Cluster
@@ -22,7 +22,7 @@ struct ControllerWord: Applet {
     let control: SessionControl
 
     func main(_ call: Call) async throws -> Int32 {
-        // An edited program syncs again. Let that sync run before this command.
+        // Editing a program triggers a new sync. Let that sync run before this command.
         try await call.sleep(.milliseconds(1))
         let options = try Options(call.arguments, table: "builtin input watch=")
         let words = options.operands
@@ -47,7 +47,7 @@ struct ControllerWord: Applet {
         return try await say(withoutProgram(role), call)
     }
 
-    /// If `lists` is empty, the role keeps the kinds that its installed program watches.
+    /// Returns `role`, set to watch the kinds in `lists`. If `lists` is empty, an installed program keeps its kinds.
     private func role(_ role: ProgramRole, watching lists: [String]) throws -> ProgramRole {
         if lists.isEmpty { return programs.installed(role.name)?.role ?? role }
         let resources = try lists.flatMap { $0.split(separator: ",") }.map { word in
@@ -127,7 +127,7 @@ struct ControllerWord: Applet {
         }
         let answer = (try? JSONParser.parse(run.answer.output)).map { JSONWriter.compact($0) }
         let printed = answer.map { String(decoding: $0, as: UTF8.self) } ?? run.answer.output
-        // A program that was not allowed did not run. Its "error output" is the command that allows it.
+        // A program that is not allowed has never run. Its "error output" is the command that would allow the program.
         let errorLabel =
             run.answer.failure == .notAllowed
             ? Phrase("         ", "      ") : Phrase("stderr   ", "报错  ")

@@ -7,7 +7,7 @@ package import Phrases
 import Races
 import Simulation
 
-/// The programs that a learner has put in the place of built-in components.
+/// The learner's programs that replace built-in components.
 ///
 /// | file | runs | its answers on the session's cluster |
 /// | --- | --- | --- |
@@ -16,7 +16,7 @@ import Simulation
 ///
 /// For a hunt, the session records only the result.
 ///
-/// Only a live session with `--allow-program` has a source, so a replay runs no real program.
+/// Only a live session with `--allow-program` can start real programs, so a replay never runs one.
 ///
 /// A real program may depend on any file or package of the computer. So its answer is reused only
 /// until the session's next input, such as a typed command.
@@ -25,9 +25,9 @@ package final class LearnerPrograms: Sendable {
         var role: ProgramRole
         var path: String
         var machine: SimulatedMachine
-        /// The number of this installation. It is part of a real program's version, so earlier answers are not reused.
+        /// This installation's number. A real program's version includes it, so that old answers are not reused.
         var number: Int
-        /// The version of the program that the controller has last been told about.
+        /// The program version that was last reported to the controller.
         var syncedVersion = ""
         var controller: ProgramController?
         var reportedProblem: Phrase?
@@ -38,16 +38,16 @@ package final class LearnerPrograms: Sendable {
         var isLive = false
         /// The command that starts this session again.
         var restartCommand = "kubarium"
-        /// By the name of the role.
+        /// The installations, by role name.
         var installations: [String: Installation] = [:]
         var installationCount = 0
-        /// The failed answer of each version that was stopped by the time limit or Ctrl-C. Such a
-        /// version is not run again on the session's cluster until the next installation.
+        /// For each version that was stopped by the time limit or Ctrl-C, the failed answer. Such a
+        /// version does not run again on the session's cluster until the next installation.
         var hangs: [String: ProgramAnswer] = [:]
         var isCourseTyping = false
     }
 
-    /// The recorded version of a real program that the command line does not allow.
+    /// The version that is recorded for a real program if the command line does not allow that program.
     private static let notAllowed = "not allowed"
 
     private let cluster: Cluster
@@ -85,7 +85,7 @@ package final class LearnerPrograms: Sendable {
         let program = program(installation, isRecorded: false)
         let earlierHang = state.value.hangs.removeValue(forKey: program.version)
         defer {
-            // A replay does not repeat the hunt, so a hang in it must not affect the session's cluster.
+            // A replay does not repeat the hunt, so a hang during the hunt must not affect the session's cluster.
             state.value.hangs[program.version] = earlierHang
             state.value.source?.endRuns()
         }
@@ -95,10 +95,10 @@ package final class LearnerPrograms: Sendable {
     /// Whether the real program `name` has stayed alive after its last run.
     func staysAlive(_ name: String) -> Bool { state.value.source?.isAlive(name) == true }
 
-    /// Sets the command that starts this session again, which the refusal of a program shows.
+    /// Sets the command that restarts this session. The command is shown when a program is refused.
     package func setRestartCommand(_ command: String) { state.value.restartCommand = command }
 
-    /// Syncs all objects again for each program whose file has changed, as soon as the cluster runs.
+    /// Checks which program files have changed. When the cluster next runs, those programs sync all objects again.
     func lookForEdits() {
         state.value.source?.endRuns()
         if state.value.installations.isEmpty { return }
@@ -117,7 +117,7 @@ package final class LearnerPrograms: Sendable {
 
     // MARK: - Installing and removing a program
 
-    /// Whether the learner has typed the running command, and not a course's script or `skip`.
+    /// Whether the running command was typed by the learner, as opposed to a course's script or `skip`.
     var isLearnerTyping: Bool { TypedWork.current != nil && !state.value.isCourseTyping }
 
     /// Whether the file runs in the simulation, and not on the learner's computer.
@@ -178,7 +178,7 @@ package final class LearnerPrograms: Sendable {
         state.value.installations[role]?.controller
     }
 
-    /// Returns the problems of the installed programs that have arisen since the last call.
+    /// Returns the installed programs' problems that are new since the last call.
     package func takeProblems() -> [Phrase] {
         roles.compactMap { role in
             let problem = controller(in: role)?.problem
@@ -194,7 +194,7 @@ package final class LearnerPrograms: Sendable {
             .compactMap { ProgramProblem(refusal, of: $0)?.text }
     }
 
-    /// The path below the home, which is also the path below the workspace folder.
+    /// Returns `path` relative to the home. The result is also the file's path relative to the workspace folder.
     static func name(of path: String) -> String { Workspace.name(inHome: path) ?? path }
 
     // MARK: - The two runners
@@ -241,7 +241,7 @@ package final class LearnerPrograms: Sendable {
         }
     }
 
-    /// The answer for a real program that may not run. Its error output is the command that allows it.
+    /// The answer for a real program that is not allowed to run. Its error output is the command to allow it.
     var refusal: ProgramAnswer {
         if answers.isFull { return ProgramAnswer(.sessionIsFull) }
         let start = state.value.restartCommand
@@ -260,7 +260,7 @@ package final class LearnerPrograms: Sendable {
         .map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// Calls `run`, unless this version has hung before: each further input would cost the whole time limit.
+    /// Calls `run`, unless this version has hung before. A hanging version would use up the time limit on every input.
     private func unlessHanging(_ version: String, _ run: () -> ProgramAnswer?) -> ProgramAnswer? {
         if let hang = state.value.hangs[version] { return hang }
         let answer = run()
@@ -276,7 +276,7 @@ package final class LearnerPrograms: Sendable {
 }
 
 extension ProgramAnswer {
-    /// Whether this run and the `earlier` one have succeeded with the same output.
+    /// Whether both this run and the `earlier` run succeeded, and printed the same output.
     ///
     /// Error output is ignored, because logs with timestamps would add a new answer to the recording at each
     /// `check`. A failed run never counts as a repeat, because its error output describes the current problem.

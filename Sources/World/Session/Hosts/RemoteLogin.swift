@@ -15,7 +15,7 @@ struct RemoteLogin: Sendable {
     /// Installs the session's programs and the shell's profile at the first login.
     func prepare(_ node: ClusterNode) throws(FileError) {
         guard !node.files.exists("/etc/profile") else { return }
-        // A bare machine gets kubectl from its package.
+        // A bare machine gets kubectl only when its package is installed.
         let isBare = cluster.topology.isBare
         try node.files.install(programs.filter { !isBare || $0 != "kubectl" }, in: "/usr/local/bin")
         for path in ["/bin/kubectl", "/usr/bin/kubectl"] where !isBare && !node.files.exists(path) {

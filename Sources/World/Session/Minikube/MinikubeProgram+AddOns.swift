@@ -7,15 +7,15 @@ import Machine
 import Phrases
 import Userland
 
-/// One of Kubarium's add-ons, under minikube's name for it.
+/// A Kubarium add-on under the name that minikube uses for it.
 struct MinikubeAddOn: Sendable {
     let name: String
     /// The add-on's name in `AddOns`.
     let source: String
-    /// The path of an object that exists while it is enabled.
+    /// The path of an object that exists only while the add-on is enabled.
     let mark: String
     var maintainer = "Kubernetes"
-    /// Turns the manifest of `source` into minikube's.
+    /// Converts the manifest of `source` to minikube's version of that manifest.
     var adapt: @Sendable (String) -> String = { $0 }
 
     static let all = [
@@ -104,7 +104,7 @@ extension MinikubeProgram {
         try await kubectl("apply --server-side --force-conflicts", on: addOn, call)
     }
 
-    /// Saves the manifest where minikube keeps it, and gives it to a command of kubectl.
+    /// Saves the manifest at minikube's location, and passes it to the kubectl `command`.
     private func kubectl(_ command: String, on addOn: MinikubeAddOn, _ call: Call) async throws
         -> Int32
     {

@@ -4,7 +4,7 @@ import APIServer
 package import Cluster
 import Simulation
 
-/// Passes the inputs of a `ClientBridge` to the open session, and decides which are recorded.
+/// Passes the inputs of a `ClientBridge` to the open session, and decides which inputs are recorded.
 ///
 /// | input | what happens |
 /// | --- | --- |
@@ -21,7 +21,7 @@ package final class ClientDispatcher {
     let bridge: any ClientBridge
     private weak var session: LearnerSession?
     private var lastCall = 0
-    /// When a client has last sent something, or had a call open.
+    /// The last time that a client sent something or had a call open.
     private var lastActivity: SimulatedInstant?
     private var reads: Set<OutsideRequest> = []
     /// The clients that have watched the current cluster.
@@ -52,7 +52,7 @@ package final class ClientDispatcher {
     package func serve(_ session: LearnerSession, until isDone: () -> Bool = { false }) {
         if self.session !== session { change(to: session) }
         if !session.calls.open.isEmpty { lastActivity = session.simulation.now }
-        // A steady cluster skips heartbeats, and only a recorded read brings them up to date.
+        // A steady cluster skips heartbeats. Only a recorded read updates them, so record the next reads again.
         if session.simulation.isSteady { forgetReads() }
         var hasTaken = false
         for _ in 0..<Defaults.clientInputsAtOnce {

@@ -9,7 +9,7 @@ final class ClientFaults: Sendable {
     /// The requests to which a disturbance applies.
     struct Target: Equatable, Sendable {
         let resource: GroupResource
-        /// The beginning of the user agent. An empty text stands for all clients.
+        /// A prefix of the user agent. An empty prefix matches all clients.
         let client: String
 
         fileprivate func matches(_ request: APIRequest) -> Bool {
@@ -19,7 +19,7 @@ final class ClientFaults: Sendable {
 
     private struct State {
         var userAgents: Set<String> = []
-        /// In the order of the commands. If several delays match a watch, the last one applies.
+        /// The delays, in the order of their commands. If several delays match a watch, the last one applies.
         var delays: [(target: Target, duration: Duration)] = []
         var losses: [Target] = []
     }
@@ -38,7 +38,7 @@ final class ClientFaults: Sendable {
 
     func noteClient(of request: APIRequest) { state.value.userAgents.insert(request.userAgent) }
 
-    /// Delays each later event of the target's watches by `duration`, also in watches that are open.
+    /// Delays all future events of the target's watches by `duration`, including watches that are already open.
     func delayEvents(of target: Target, by duration: Duration) {
         state.value.delays.removeAll { $0.target == target }
         state.value.delays.append((target, duration))
@@ -46,12 +46,12 @@ final class ClientFaults: Sendable {
 
     func loseNextAnswer(to target: Target) { state.value.losses.append(target) }
 
-    /// How long an event that the API server sends now takes to reach the client of the watch `request`.
+    /// Returns the delay for an event that the API server sends now on the watch `request`.
     func delay(ofWatch request: APIRequest) -> Duration {
         state.value.delays.last { $0.target.matches(request) }?.duration ?? .zero
     }
 
-    /// Returns whether the answer to the stored write `request` must be lost. Each loss applies once.
+    /// Returns whether to drop the response to the stored write `request`. Each requested loss drops only one response.
     func takeLoss(ofWrite request: APIRequest) -> Bool {
         guard let index = state.value.losses.firstIndex(where: { $0.matches(request) }) else {
             return false

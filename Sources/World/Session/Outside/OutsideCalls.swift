@@ -14,7 +14,7 @@ package final class OutsideCalls: Sendable {
         /// The index of the request in the recording.
         package let entry: Int
         package let instant: SimulatedInstant
-        /// For example `POST /api/v1/namespaces/default/pods`.
+        /// The request as text, such as `POST /api/v1/namespaces/default/pods`.
         package let text: String
     }
 
@@ -44,7 +44,7 @@ package final class OutsideCalls: Sendable {
         state = Confined(cluster.simulation, State())
     }
 
-    /// In the order in which the requests were answered.
+    /// The changes, in the order in which their requests were answered.
     package var changes: [Change] { state.value.changes }
 
     /// How many client inputs the recording has.
@@ -68,7 +68,7 @@ package final class OutsideCalls: Sendable {
     /// Sends the output of all calls to `bridge` from now on.
     func answer(through bridge: any ClientBridge) { state.value.bridge = bridge }
 
-    /// Executes a recorded client input. `entry` is its index in the recording; nil if it cannot be undone.
+    /// Executes a recorded client input. `entry` is its index in the recording, or nil if the input cannot be undone.
     func take(_ sent: ClientInput, entry: Int?) {
         state.value.recorded.inputs += 1
         switch sent.input {
@@ -143,7 +143,7 @@ package final class OutsideCalls: Sendable {
         }
     }
 
-    /// One run of kubectl is one visit, and so is one reconcile of a controller.
+    /// Returns the request's visit. Each run of kubectl and each reconcile of a controller is one visit.
     private func visit(for asked: OutsideRequest) -> Visit {
         let now = simulation.now
         state.value.visits = state.value.visits.filter {

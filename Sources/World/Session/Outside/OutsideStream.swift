@@ -2,12 +2,12 @@ import API
 import Cluster
 import Simulation
 
-/// Turns one answer of the API server into a call's output, and gives the call's input to its streams.
+/// Converts one API server response to a call's output, and passes the call's input to the response's streams.
 struct OutsideStream: Sendable {
     let simulation: Simulation
     let inputs: Mailbox<CallInput>
     let send: @Sendable (CallOutput) -> Void
-    /// How long a watch event that the API server sends now takes to reach the client.
+    /// Returns the delay for a watch event that the API server sends now.
     var eventDelay: @Sendable () -> Duration = { .zero }
 
     /// Ends the call with `status` as its answer.
@@ -16,7 +16,7 @@ struct OutsideStream: Sendable {
         send(.end)
     }
 
-    /// Returns when the answer has ended, or the task is cancelled.
+    /// Forwards `result` to the client. Returns when the response has ended, or the task is cancelled.
     func carry(_ result: Result<APIResponse, TransportError>) async {
         switch result {
         case .success(let response): await carry(response)

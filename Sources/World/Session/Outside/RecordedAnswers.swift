@@ -13,12 +13,12 @@ package struct RecordedAnswer: Sendable, Hashable, Codable {
 ///
 /// **Invariants**
 /// 1. Each new answer becomes an entry of the session's log. A replay reads the answers from that log.
-/// 2. Between two inputs of the session, a question has only one answer.
+/// 2. A question gets the same answer every time until the session's next input.
 package final class RecordedAnswers: Sendable {
     private struct State {
         /// The latest logged answer to each question.
         var held: [String: [UInt8]] = [:]
-        /// The answers that a replay reaches before its next input, each with its recorded time.
+        /// The recorded answers that precede a replay's next input, each with its recorded time.
         var expected: [String: (instant: SimulatedInstant, bytes: [UInt8])] = [:]
         var askedSinceInput: Set<String> = []
         var recordedBytes = 0
@@ -44,8 +44,8 @@ package final class RecordedAnswers: Sendable {
     /// Returns the answer to `question`; nil if nothing answers, or the recording is full.
     ///
     /// - Parameters:
-    ///   - mayChange: Whether to ask again after each input of the session. Otherwise the first answer stays.
-    ///     An answer that is the same as before takes no room in the log.
+    ///   - mayChange: Whether to ask again after each input of the session. Otherwise the first
+    ///     answer is reused. An unchanged answer is not logged again.
     ///   - ask: Gets the answer from the learner's computer. In a replay, `ask` must return nil.
     package func answer(to question: [UInt8], mayChange: Bool = false, ask: () -> [UInt8]?)
         -> [UInt8]?

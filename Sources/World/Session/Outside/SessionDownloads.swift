@@ -10,7 +10,7 @@ package enum Download: Sendable, Hashable, Codable {
     /// `address` is a URL without `https://`.
     case file(address: String, contents: [UInt8])
 
-    /// A host's name has no slash, and a file's address has one.
+    /// The host name or the file's address. Only a file's address contains a slash.
     var address: String {
         switch self {
         case .site(let address), .file(let address, _): address
@@ -67,10 +67,10 @@ package final class SessionDownloads: RealFiles {
         self.log = log
     }
 
-    /// Sets where files come from that the session does not hold yet.
+    /// Sets the source for files that the session does not have yet.
     package func use(_ source: (any DownloadSource)?) { state.value.source = source }
 
-    /// Why downloads have failed since the last call.
+    /// Returns the reasons for the download failures that occurred since the last call.
     package func takeProblems() -> [Phrase] {
         defer { state.value.problems = [] }
         return state.value.problems
@@ -85,7 +85,7 @@ package final class SessionDownloads: RealFiles {
 
     func noteCourseTypes(_ begins: Bool) { state.value.isCourseTyping = begins }
 
-    /// Runs `body`, the program of `process`, and lets it download if the learner has typed it.
+    /// Runs `body`, the program of `process`. The program may download files if the learner typed its command.
     func permitting<Result>(_ process: Process, _ body: () async -> Result) async -> Result {
         guard let run = TypedWork.current?.run, !state.value.isCourseTyping else {
             return await body()
@@ -115,8 +115,8 @@ package final class SessionDownloads: RealFiles {
         return if case .file(_, let contents)? = file { contents } else { nil }
     }
 
-    /// The program's arguments if `work` may download; otherwise nil. Work inside the API server,
-    /// such as a webhook call, may not.
+    /// Returns the program's arguments if `work` may download files, and otherwise nil. Work inside
+    /// the API server, such as a webhook call, may not download.
     private func arguments(of work: TypedWork?) -> [String]? {
         work.flatMap { $0.isInServer ? nil : state.value.permitted[$0.run] }
     }

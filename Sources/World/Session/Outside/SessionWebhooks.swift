@@ -3,7 +3,7 @@ import Cluster
 import FoundationEssentials
 import Simulation
 
-/// Calls the webhooks on the learner's computer for a session's API server, and records their replies for a replay.
+/// Lets a session's API server call webhooks on the learner's computer, and records their replies for a replay.
 ///
 /// The cluster is paused during a call, so that its later state depends on the reply and not on real time.
 struct SessionWebhooks: WebhookTransport {
@@ -28,9 +28,9 @@ struct SessionWebhooks: WebhookTransport {
     func post(_ body: [UInt8], to target: WebhookTarget) async throws(WebhookFailure) -> [UInt8] {
         switch Peek.current {
         case nil: return try postAndRecord(body, to: target)
-        // A replay repeats this goal check, so it would need a recorded reply, but checks record nothing.
+        // A goal check records nothing, so a replay that repeats the check would have no reply. Refuse the call.
         case .recorded?: throw Self.calledByGoal
-        // A replay leaves this work out. An example is a client's repeated read that needs a conversion.
+        // A replay skips this work (such as a repeated read that needs a conversion), so record no reply.
         case .unrecorded?:
             guard let bridge = calls.bridge else { throw Self.noBridge }
             return try bridge.askWebhook(body, at: target).get()

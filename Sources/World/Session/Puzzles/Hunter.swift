@@ -10,7 +10,7 @@ import Simulation
 final class Hunter: Sendable {
     /// How a hunt has ended, as the session records it.
     private enum HuntEnding: Codable {
-        /// `wasRestarted` says that a real program was started again for each input.
+        /// `wasRestarted` is true if a real program had to be started again for each input.
         case result(HuntResult, wasRestarted: Bool = false)
         case error(PuzzleError)
     }
@@ -20,8 +20,8 @@ final class Hunter: Sendable {
         var hasHunted = false
     }
 
-    /// The results for scripts, by puzzle and version. A script's version is a digest of its text,
-    /// so a result is valid in every session, such as the many that `lint` plays.
+    /// Cached results for scripts, by puzzle and version. A script's version is a digest of its
+    /// text, so a result is valid in every session, including the many sessions that `lint` plays.
     private static let huntsOfScripts = Locked(RecentValues<[UInt8], HuntResult>(capacity: 100))
 
     private let programs: LearnerPrograms
@@ -94,7 +94,7 @@ final class Hunter: Sendable {
                 } catch { return .error(error) }
             }
         }
-        // A full recording could only return an earlier result, which may be out of date.
+        // Do not consult a full recording. It could only return an earlier result, which may be out of date.
         let recorded =
             answers.isFull
             ? nil

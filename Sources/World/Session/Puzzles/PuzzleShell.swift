@@ -5,8 +5,8 @@ import Userland
 
 /// Runs the scripts and commands of a puzzle with `bash -e`, and shows nothing.
 ///
-/// Nothing that a script does counts as an effect of the learner's command, so the puzzle's set-up
-/// reaches no goal of a lab, and breaks no guard.
+/// A script's actions are not treated as effects of the learner's command. The puzzle's set-up therefore cannot
+/// complete a lab's goal or break a guard.
 struct PuzzleShell: Sendable {
     let machine: SimulatedMachine
     /// The folder of the puzzle's file, in which the commands find their manifests.

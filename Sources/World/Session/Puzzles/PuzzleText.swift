@@ -123,7 +123,7 @@ enum PuzzleText {
         "draw loop shows the board. step --replay COUNT plays only the first COUNT moves. race --end lets the cluster run again.",
         "draw loop 画出棋盘。step --replay COUNT 只走前 COUNT 步。race --end 让集群恢复运行。")
 
-    /// Names the choice of `guide` that follows `order`, or the first move where `order` differs from it.
+    /// Names the choice in `guide` that follows `order`. If `order` departs from `guide`, names the first difference.
     static func hint(from guide: [Puzzle.Choice], after order: [Puzzle.Choice], file: String?)
         -> Phrase
     {

@@ -11,7 +11,7 @@ final class PuzzleTracker: Sendable {
         /// The file's name as typed; nil for a puzzle that `check` has played.
         var file: String?
         var folder = "/root"
-        /// Whether the order that `check` has found ends with a failed run of the program.
+        /// Whether the program fails at the end of the order that `check` found.
         var endsInFailureOfProgram = false
     }
 
@@ -20,7 +20,7 @@ final class PuzzleTracker: Sendable {
         let entry: Entry
         let game: PuzzleGame
         var leftovers: Leftovers
-        /// False before the opening is over, and after the race has ended.
+        /// Whether the attempt is running. False until the opening has finished, and after the race has ended.
         var isOn = false
         /// Whether the learner has changed the cluster with a command that the puzzle does not offer.
         var hasForeignCommand = false
@@ -79,7 +79,7 @@ final class PuzzleTracker: Sendable {
         defer { noteProgress() }
         try await game.begin()
         try game.judge()
-        // A learner's program can break a rule during the opening, and the replay must show that.
+        // Throw only for a puzzle file. In `check`, a program may break a rule this early, and the replay shows that.
         if let breach = game.breach, entry.file != nil {
             await race.end()
             throw PuzzleError(PuzzleText.brokenAtStart(breach))
@@ -102,7 +102,7 @@ final class PuzzleTracker: Sendable {
 
     // MARK: - Choices
 
-    /// Judges the rules after a choice. Returns the verdict if it broke a rule, or was the last one possible.
+    /// Checks the rules after a choice. Returns a verdict if a rule is broken, or if no further choice is possible.
     func verdictOfChoice() throws(PuzzleError) -> [Phrase] {
         noteProgress()
         guard let attempt = state.value.attempt, let game, game.breach == nil else { return [] }
@@ -163,7 +163,7 @@ final class PuzzleTracker: Sendable {
 
     // MARK: - Replays and hints
 
-    /// What `step --replay` plays: the latest order that has broken a rule, or else the present order.
+    /// The order that `step --replay` plays: the latest order that broke a rule, or else the current order.
     var orderToReplay: (entry: Entry, order: [Puzzle.Choice])? {
         state.value.breaking
             ?? state.value.attempt.flatMap {

@@ -78,7 +78,7 @@ struct PuzzleWords {
         if game.hasRuleForEnd { try await playUntilRest(game) }
         if game.breach == nil, !game.hasRuleForEnd || game.ordinaryChoice == nil {
             tracker.noteHeld()
-            // The finding of a hunt's rule is worded for a failure, so do not show it here.
+            // In a hunt, a rule's finding is worded as a failure, so do not show the finding here.
             let hasFinding = entry.file != nil && !game.puzzle.isClosed
             try await say([PuzzleText.held(hasFinding ? game.board?.rule?.finding ?? "" : nil)])
         }

@@ -2,10 +2,10 @@ import Races
 package import Simulation
 
 extension CommandRecord {
-    /// Whether `undo` has something to take back for this command, which has taken `duration` of the cluster's time.
+    /// Whether `undo` has anything to revert for this command, which took `duration` of the cluster's time.
     ///
-    /// Normally any program that may change something counts as a change. Race commands are exceptions: a move,
-    /// and the start or end of a race, take at least `Race.quietTime`. So a faster command made no move.
+    /// Normally, any program that may change something is treated as a change. Race commands are an exception: making a
+    /// move, or starting or ending a race, takes at least `Race.quietTime`, so faster race commands are ignored.
     package func isUndoable(after duration: Duration) -> Bool {
         guard duration < Race.quietTime else { return mayHaveChanged }
         var rest = self
@@ -13,7 +13,7 @@ extension CommandRecord {
         return rest.mayHaveChanged
     }
 
-    /// Whether `effect`, which took no time, is a run of a command that failed or only printed something.
+    /// Whether `effect`, which took no time, is a command that failed or only printed output.
     private func isRunWithoutMove(_ effect: Effect) -> Bool {
         guard case .run(let run) = effect.action else { return false }
         let hasFailed = failedRuns.contains(effect)

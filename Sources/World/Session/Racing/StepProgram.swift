@@ -47,7 +47,7 @@ struct StepProgram: Applet {
         return 0
     }
 
-    /// Whether the components that are not actors wait for `step`.
+    /// Whether components that are not actors must wait for `step`.
     private var holdsOthers: Bool { control.pace == .step && race.setup?.freesOthers != true }
 
     private func failure(_ text: Phrase) -> AppletFailure {
@@ -140,7 +140,7 @@ struct StepProgram: Applet {
         return 0
     }
 
-    /// The text of the next reconcile that does something; nil if none is due.
+    /// Runs the next reconcile that does something, and returns its description; nil if no such reconcile is due.
     private func step(_ process: Process) async throws -> [String]? {
         let simulation = process.simulation
         let history = process.simulation.history

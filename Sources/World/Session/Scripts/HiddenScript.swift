@@ -6,9 +6,9 @@ import Userland
 
 /// A lab's own shell script, which changes the cluster and its machines without being shown.
 ///
-/// It runs on the master with the administrator's credentials, whatever the learner has done to
-/// `~/.kube/config`, in a folder that is removed afterwards. It does not appear in any terminal,
-/// history or recording, and nothing that it writes reaches the workspace folder.
+/// The script runs on the master in a temporary folder, with the administrator's credentials
+/// regardless of changes to `~/.kube/config`. It does not appear in any terminal, history or
+/// recording, and nothing that it writes reaches the workspace folder.
 struct HiddenScript {
     let text: String
     /// Whether outside clients are served while the script runs.

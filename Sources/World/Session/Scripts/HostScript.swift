@@ -15,10 +15,10 @@ package struct HostScript: Hashable, Sendable {
     package struct Outcome: Sendable {
         /// The exit code; nil if the script has not ended.
         package let status: Int32?
-        /// The end of what it has printed, as a screen would show it.
+        /// The last lines of the script's output, as a screen would show them.
         package let output: [String]
-        /// The first commands that failed with a message, followed by the command at which the
-        /// script exited with an error or is still waiting.
+        /// The first few commands that failed with a message. The last element is the command that made the script
+        /// fail, or the command that is still running.
         package let failures: [Failure]
         /// For a checker, the unsupported features that scripts and pods have used so far.
         package var gaps: [GapLog.Entry] = []

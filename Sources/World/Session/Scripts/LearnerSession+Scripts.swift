@@ -67,7 +67,7 @@ extension LearnerSession {
                 ScriptRun($0, on: master, after: [Self.profile, Self.bashrc], isSetUp: true)
             }
             let runs = [foreground, background].compactMap(\.self)
-            // Stop waiting if the background script fails: the foreground script usually waits for its result.
+            // Stop waiting if the background script fails, because the foreground script usually waits for that script.
             let hasFailed: @Sendable () -> Bool = {
                 background.map { !$0.isRunning && $0.status != 0 } ?? false
             }
@@ -115,7 +115,7 @@ extension LearnerSession {
         } catch { return failure(error.text) }
     }
 
-    /// Runs `body`, which waits for a script, for at most `limit`. Returns false if Ctrl-C has ended it.
+    /// Runs `body`, which waits for a script, for at most `limit`. Returns false if Ctrl-C has ended the wait.
     func runUntilInterrupt(limit: Duration, _ body: @escaping @Sendable () async -> Void) -> Bool {
         var isInterrupted = false
         func isGivenUp() -> Bool {
@@ -128,7 +128,7 @@ extension LearnerSession {
 
     /// Whether Ctrl-C interrupts the running script, live or in a replay. An interrupt is added to the log.
     ///
-    /// A recorded Ctrl-C for a later command has a later time, so it cannot be taken by mistake.
+    /// A recorded Ctrl-C for a later command has a later timestamp, so this method cannot consume it by mistake.
     func takeScriptInterrupt() -> Bool {
         guard mayInterruptScripts else { return false }
         if let next = nextInput, next.input == .interrupt, next.instant <= simulation.now {
@@ -145,8 +145,8 @@ extension LearnerSession {
         return home.keepingFromWorkspace(body)
     }
 
-    /// Runs the cluster until `runs` have ended. After each `Defaults.scriptWorkLimit` of processor
-    /// time, the first script that is still running is stopped.
+    /// Runs the cluster until `runs` have ended. Each time that `Defaults.scriptWorkLimit` of processor time has been
+    /// used, this method stops the first script that is still running.
     ///
     /// Returns false if Ctrl-C has ended the wait.
     private func wait(

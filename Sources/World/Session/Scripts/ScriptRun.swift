@@ -115,7 +115,8 @@ final class ScriptRun: Program, Sendable {
             message: pending ?? last)
     }
 
-    /// The lines that remain on a screen: those after the last `clear`, each from its last carriage return.
+    /// Returns the lines still on screen after the last `clear`. Each keeps only the text after its
+    /// last carriage return.
     private static func lines(_ bytes: [UInt8]) -> [String] {
         let text = String(decoding: bytes, as: UTF8.self).parts(between: "\u{1B}[H").last ?? ""
         return SessionConsole.lines(Array(text.utf8)).map { line in

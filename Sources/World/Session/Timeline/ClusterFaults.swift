@@ -28,14 +28,14 @@ final class ClusterFaults: EtcdFaults {
     var isStacked: Bool { cluster.topology.isStacked }
     var timeline: Timeline { record.value }
 
-    /// A partition among the members of an external etcd leaves the nodes alone.
+    /// Returns the machines in the unnamed group. A partition among external etcd members does not affect the nodes.
     func rest(beside named: [String]) -> [String] {
         let parted = !isStacked && named.allSatisfy(members.contains) ? members : hosts
         return parted.filter { !named.contains($0) && $0 != bystander(of: named) }
     }
 
-    /// The load balancer, if a control-plane node is cut off. It stays connected to both sides, so
-    /// that clients can still reach the minority.
+    /// Returns the load balancer if `named` includes a control-plane node. The load balancer stays connected to both
+    /// sides, so that clients can still reach the minority.
     func bystander(of named: [String]) -> String? {
         guard let name = cluster.topology.balancer?.name, !named.contains(name),
             cluster.controlPlanes.contains(where: { named.contains($0.plan.name) })

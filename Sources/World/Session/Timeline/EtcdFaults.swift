@@ -18,7 +18,7 @@ protocol EtcdFaults: Sendable {
     /// Drops all packets from `source` to `target`. The opposite direction is not affected.
     func cut(from source: String, to target: String)
     func heal()
-    /// Kills a member's process; what is on its disk stays. Returns whether it ran.
+    /// Kills a member's process, but keeps its disk. Returns whether the member was running.
     func crash(_ member: String) -> Bool
     /// Starts a member's process. Returns true if the member was down and is running now.
     func restart(_ member: String) -> Bool

@@ -24,7 +24,7 @@ enum FaultPrograms {
 private protocol FaultWord: Sendable {
     var name: String { get }
     var usage: String { get }
-    /// Whether it makes sense only with several members of etcd.
+    /// Whether the command requires a multi-member etcd.
     var needsMembers: Bool { get }
     /// Runs the command. Returns the text to print, or nil if the arguments are invalid.
     ///
@@ -129,7 +129,8 @@ extension EtcdFaults {
     }
 }
 
-/// `partition etcd1,etcd2 etcd3,etcd4`: the machines that are not named form one more group.
+/// `partition etcd1,etcd2 etcd3,etcd4`: splits the network into groups. The machines that the command does not name
+/// form one more group.
 ///
 /// Groups are separated by spaces, because the shell would read `|` as a pipe.
 private struct PartitionWord: FaultWord {

@@ -47,14 +47,14 @@ extension Timeline {
         return line
     }
 
-    /// `leader 3 10/9`: role, term, last entry, committed entry.
+    /// Formats a cell such as `leader 3 10/9`, which shows the role, term, last log index and commit index.
     static func cell(_ standing: Standing) -> String {
         if standing.role == .down { return "down" }
         return "\(standing.role.rawValue) \(standing.term) "
             + "\(standing.last)/\(standing.committed)"
     }
 
-    /// For example `22:11:11.250`. The fraction is omitted if it is zero.
+    /// Formats a time such as `22:11:11.250`. The fraction is omitted if it is zero.
     static func clock(_ instant: SimulatedInstant, _ secondsFromUTC: Int) -> String {
         let time = CivilTime(instant, secondsFromUTC: secondsFromUTC)
         let milliseconds = instant.nanosecondsSinceEpoch / 1_000_000 % 1000

@@ -40,19 +40,19 @@ package struct Timeline: Sendable, Hashable {
     package struct Moment: Sendable, Hashable {
         package var instant: SimulatedInstant
         package var faults: [String]
-        /// Keyed by member name. A member without any event so far is missing.
+        /// The members' states, by name. A member that has had no event yet is missing.
         package var standings: [String: Standing]
     }
 
     /// The initial members in the cluster's order, followed by those that joined later.
     package private(set) var members: [String]
-    /// The moments at which a role or a term changed, or a fault began or ended, in time order.
-    /// Each has the members' last log positions before the next moment.
+    /// The moments, in time order. A moment begins when a role or a term changes, or when a fault begins or ends. Each
+    /// moment holds the log positions that the members had reached just before the next moment.
     package private(set) var moments: [Moment] = []
 
     package init(members: [String]) { self.members = members }
 
-    /// Records an event. A change of only the log updates the last moment instead of adding one.
+    /// Records an event. If only the log has changed, updates the last moment instead of adding a moment.
     ///
     /// `instant` must not be earlier than that of the last event.
     package mutating func note(_ event: Event, at instant: SimulatedInstant) {

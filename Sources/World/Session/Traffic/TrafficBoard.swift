@@ -49,7 +49,7 @@ package final class TrafficBoard: Sendable {
         generators.first { $0.target.service == service && $0.target.namespace == namespace }
     }
 
-    /// Nil if no traffic has been sent to the Service `name`.
+    /// Returns the traffic to the Service `name` as an object; nil if no traffic has been sent to it.
     func object(named name: String, in namespace: String) -> Value? {
         guard let generator = generator(for: name, in: namespace) else { return nil }
         let record = generator.record

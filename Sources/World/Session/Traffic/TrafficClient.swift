@@ -12,14 +12,14 @@ package struct TrafficTarget: Hashable, Sendable {
     package let namespace: String
     package let service: String
     package let port: Int
-    /// False if a request is only a connection, as for a database.
+    /// Whether requests use HTTP. If false, a request only opens a connection, as for a database.
     package var speaksHTTP = true
 }
 
 /// Sends single requests to a Service from one machine, and determines the outcome of each.
 ///
-/// The packet's `Journey` decides the outcome. The API server's cache only tells which pod has an address,
-/// and whether that pod is being deleted.
+/// The packet's `Journey` determines the outcome. The API server's cache is used only to find the
+/// pod at an address, and to check whether that pod is being deleted.
 struct TrafficClient {
     /// How long a server may take for its response.
     private static let responseLimit: Duration = .seconds(1)
@@ -29,7 +29,7 @@ struct TrafficClient {
     private let source: NetworkNamespace
     /// The Service's address when it was last seen.
     private var address: IPv4Address
-    /// The last known pod at each address, for when the pod is gone or the API server is down.
+    /// The last known pod at each address. Used if the pod is gone or the API server is down.
     private var backends: [IPv4Address: TrafficOutcome.Backend] = [:]
 
     init(
@@ -60,7 +60,7 @@ struct TrafficClient {
         return status < 400 ? .answered(by: backend) : .failed(.httpError)
     }
 
-    /// The CPU cost of the last request for the server that handled it, even behind a proxy or after a timeout.
+    /// Returns the CPU cost that the last request caused on its server. Works even behind a proxy or after a timeout.
     ///
     /// - Complexity: O(nodes).
     func takeCost() -> RequestCost? {
@@ -101,8 +101,8 @@ struct TrafficClient {
         return backends[endpoint.address] ?? TrafficOutcome.Backend(pod: text, version: "unknown")
     }
 
-    /// The pod that had `address` at an earlier request, if it still has it. The address of a
-    /// terminating pod may have been reused, and `hostNetwork` pods share one address.
+    /// Returns the pod that had `address` during an earlier request, if the pod still has that address. Terminating
+    /// pods are excluded because their address may be reused, and `hostNetwork` pods because they share an address.
     private func knownPod(at address: IPv4Address) -> Item? {
         guard let name = backends[address]?.pod,
             let pod = reader.item(.pod, name, in: target.namespace),

@@ -12,7 +12,7 @@ import Simulation
 ///     │── every request is sent ──────────│── the last 50 outcomes repeat ──────────│── sent ──
 ///                                          ▴ ▴   ▴       ▴               ▴  single checks
 /// ```
-/// A check with a new kind of outcome counts as a change. The pause between checks doubles each time, and is
+/// If a check has a new kind of outcome, it is treated as a change. The pause between checks doubles each time, and is
 /// reset after each typed command. `TrafficLoad` charges the pods' CPU for the requests that are not sent.
 ///
 /// Differs: in a steady stretch, `traffic` counts requests without sending them, so pods do not log them, and
@@ -48,7 +48,7 @@ package final class TrafficGenerator: Sendable {
         alarms = WaitQueue(simulation)
         let client = TrafficClient(
             target, at: address, from: source, reader: ClusterReader(cluster))
-        // The requests outlive the command that starts them, and do not count as its effects.
+        // The requests outlive the command that starts them, and are not recorded as that command's effects.
         state.value.task = TypedWork.apart {
             Peek.$current.withValue(nil) {
                 simulation.spawn("traffic") { [self] in
@@ -74,7 +74,7 @@ package final class TrafficGenerator: Sendable {
         state.value.load.spread(rate: 0)
     }
 
-    /// Makes the next check soon. A command may have changed what a server answers.
+    /// Schedules the next check soon, because a command may have changed how a server responds.
     func checkSoon() {
         state.value.pause = Self.shortestPause
         alarms.wakeAll()

@@ -2,15 +2,15 @@ import Machine
 
 /// Charges containers for the requests that `traffic` counts without sending them.
 ///
-/// The requests that are sent serve as a sample. If 20 of 50 reached one container, and each costs
-/// 100 ms, then ten unsent requests a second keep it busy with 0.4 CPUs.
+/// The requests that are sent serve as a sample. For example, if 20 of 50 reached one container and
+/// each costs 100 ms, then ten unsent requests per second add 0.4 CPUs to that container's load.
 struct TrafficLoad {
     private struct Charge {
         let cpu: CPUGroup
         var perSecond: Duration
     }
 
-    /// What each request since the last change has cost; nil for one that has cost nothing.
+    /// The cost of each request since the last change. An element is nil if its request cost nothing.
     var sample: [RequestCost?] = []
     private var charges: [Charge] = []
 

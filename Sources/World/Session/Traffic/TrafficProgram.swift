@@ -42,7 +42,7 @@ struct TrafficProgram: Applet {
         return 0
     }
 
-    /// Shows the traffic that runs, or else the one that was started last.
+    /// Shows the running traffic, or else the traffic that was started most recently.
     private func show(_ call: Call) async throws {
         let shown = running.isEmpty ? Array(control.traffic.generators.suffix(1)) : running
         guard !shown.isEmpty else { throw noTraffic }
@@ -55,7 +55,7 @@ struct TrafficProgram: Applet {
         try await call.print(Array(texts.joined(separator: [""])))
     }
 
-    /// Reports a change, so that `undo` takes it back like a job of the shell.
+    /// Reports a change, so that `undo` reverts this command in the same way as a shell job.
     private func confirm(_ subcommand: String, _ text: Phrase, _ call: Call) async throws {
         TypedWork.noteSubcommand([subcommand])
         TypedWork.report(.change(.shell))

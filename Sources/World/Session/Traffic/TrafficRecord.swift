@@ -10,7 +10,7 @@ package import Simulation
 package struct TrafficRecord: Sendable {
     package static let requestsPerSecond = 10
     package static let interval: Duration = .seconds(1) / requestsPerSecond
-    /// Failures that are at most this far apart belong to one outage. Unit: requests.
+    /// Failures that are at most this many requests apart belong to one outage.
     private static let outageGap = 3 * requestsPerSecond
 
     /// Requests whose outcomes repeat `pattern`.
@@ -32,7 +32,7 @@ package struct TrafficRecord: Sendable {
 
     init(start: SimulatedInstant) { self.start = start }
 
-    /// How many requests it has.
+    /// The number of requests in the record.
     package var count: Int { stretches.last?.requests.upperBound ?? 0 }
 
     package func instant(of request: Int) -> SimulatedInstant {
@@ -84,7 +84,7 @@ package struct TrafficRecord: Sendable {
         return tallies
     }
 
-    /// One tally for each place of the pattern that occurs among `requests`.
+    /// Returns one tally for each position in the stretch's pattern, if that position occurs among `requests`.
     private static func tallies(of stretch: Stretch, in requests: Range<Int>) -> [Tally] {
         let shared = stretch.requests.clamped(to: requests)
         let period = stretch.pattern.count
@@ -96,8 +96,8 @@ package struct TrafficRecord: Sendable {
         }
     }
 
-    /// The spans in which requests failed, each from its first failure to its last. Other requests of
-    /// such a span may have been answered.
+    /// The spans in which requests failed, each from its first failure to its last. Some requests
+    /// within a span may have succeeded.
     package var outages: [ClosedRange<Int>] {
         var outages: [ClosedRange<Int>] = []
         for stretch in stretches {

@@ -7,7 +7,7 @@ package struct TrafficSummary: Sendable {
     package private(set) var backends: [TrafficOutcome.Backend] = []
     /// How many requests have failed for each cause, in the order of the first failure.
     package private(set) var failures: [(cause: TrafficOutcome.Cause, count: Int)] = []
-    /// Nil if no request has failed.
+    /// The longest outage; nil if no request has failed.
     package let longestOutage: (start: SimulatedInstant, length: Duration)?
 
     package init(_ record: TrafficRecord) {

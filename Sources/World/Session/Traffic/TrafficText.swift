@@ -88,7 +88,7 @@ struct TrafficText {
         return ["", axis(layout, indent: indent)] + lines + ["", legend.text(in: language)]
     }
 
-    /// The time axis. It labels the first column and each column after a fold, where there is room.
+    /// Returns the time axis. If there is room, the first column and each column after a fold get a label.
     private func axis(_ layout: TrafficColumns, indent: Int) -> String {
         var line = ""
         for (index, column) in layout.columns.enumerated()
@@ -135,7 +135,7 @@ struct TrafficText {
 }
 
 extension TrafficTarget {
-    /// `service/web:80`, with `-n` outside the namespace `default`.
+    /// The target's title, such as `service/web:80`. It includes `-n` if the namespace is not `default`.
     var title: String {
         "service/\(service):\(port)" + (namespace == "default" ? "" : " -n \(namespace)")
     }

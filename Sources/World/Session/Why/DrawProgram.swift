@@ -8,7 +8,7 @@ import Scenes
 import Simulation
 import Userland
 
-/// `draw SCENE`: shows the cluster as a diagram. Without a scene it draws the open step's, or lists them.
+/// `draw SCENE`: shows the cluster as a diagram. Without a scene, draws the open step's scene or lists all scenes.
 struct DrawProgram: Applet {
     static let usage =
         "[SCENE [OBJECT]] [-n NAMESPACE] [--svg FILE | --sentences | --json | --list]"

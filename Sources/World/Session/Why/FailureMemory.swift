@@ -2,7 +2,7 @@ import Cluster
 import Diagnosis
 import Simulation
 
-/// Keeps the verdict on the last failed request or connection as it was when its command ended.
+/// Saves the verdict on the last failed request or connection as soon as the command that sent it ends.
 ///
 /// A learner often repairs the cause first, and asks `why` afterwards.
 final class FailureMemory: Sendable {
@@ -10,7 +10,7 @@ final class FailureMemory: Sendable {
         var last: (run: Int, conclusion: Conclusion, gaps: [GapLog.Entry])?
         /// The marks of the `GapLog` before and after the command that has ended last.
         var gapMarks = (before: 0, after: 0)
-        /// The ID of the last program run that had sent traffic at the previous call of `look`.
+        /// The ID of the newest program run with network traffic, as of the last call to `look`.
         var newestRun: Int?
         /// How many entries of the trail have been examined.
         var examined = 0
@@ -45,7 +45,7 @@ final class FailureMemory: Sendable {
         state.value.last.flatMap { $0.run == exchange.run ? $0.gaps : nil } ?? []
     }
 
-    /// Whether the new entries since the last call may change which exchange was the last to fail.
+    /// Whether the trail entries added since the last call may change which exchange failed most recently.
     private func hasNews(in trail: Trail) -> Bool {
         let examined = exchange(&state.value.examined, with: trail.addedCount)
         return Exchange.all(of: trail.entries(ofRunsSince: examined)).contains {

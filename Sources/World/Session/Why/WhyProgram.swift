@@ -9,7 +9,7 @@ import Userland
 /// Plain `why` explains the last request or connection that has failed.
 struct WhyProgram: Applet {
     static let usage = "[KIND/NAME] [-n NAMESPACE] [--all], as in: why pod/web"
-    /// With the command, the verdict and the next prompt, this height fills 24 rows. Unit: lines.
+    /// The story's height in lines. The story, the command, the verdict and the next prompt together fill 24 rows.
     private static let storyHeight = 17
 
     let reader: ClusterReader
@@ -47,7 +47,7 @@ struct WhyProgram: Applet {
             isElsewhere || isOneOfSeveral ? ["\(subject) in namespace \(subject.namespace):"] : []
         let entries = CausalChain(reader.history).entries(leadingTo: subject)
         let verdict = lines(of: examiner.conclusion(about: subject))
-        // For a node, show only unsupported settings. Its other gaps come from commands typed on it.
+        // For a node, show only unsupported settings. A node's other gaps come from commands typed on that node.
         let related = call.simulation.gaps.entries().filter { entry in
             if case .setting = entry.gap { return entry.host == subject.name }
             return entry.host == subject.name && subject.kind != "Node"

@@ -7,17 +7,17 @@ import Simulation
 package final class HomeRecord {
     private let files: FileSystem
     private let journal: FileJournal
-    /// For each operation, how many entries the log had when it last happened.
+    /// For each operation, the length of the log when that operation last happened.
     private var lastSeen: [FileOperation: Int] = [:]
     private var fresh: Set<FileOperation> = []
     private var entryCount = 0
     /// The workspace files that no program has read yet, by inode number.
     private var unread: [UInt64: FileEdit] = [:]
-    /// For each path, the inode of its newest workspace file, and the last content that a program saw.
+    /// For each path, the inode of the newest workspace file there, and the last content that a program saw.
     private var newest: [String: (inode: UInt64, known: [UInt8])] = [:]
     /// The paths that were given as `OutsideFile.unread`.
     private var placeholders: Set<String> = []
-    /// The names at the top of the home that only a hidden script has made.
+    /// The top-level names in the home that were created only by a hidden script.
     private var hiddenNames: Set<String> = []
     /// The ID of the first command in the latest series of commands that a course has typed.
     private var firstOfCourse = 0
@@ -43,14 +43,14 @@ package final class HomeRecord {
 
     // MARK: - Operations
 
-    /// The operations since the last call. Order: by name.
+    /// Returns the operations since the last call, sorted by name.
     package func takeOperations() -> [FileOperation] {
         collect()
         defer { fresh = [] }
         return fresh.sorted { $0.name < $1.name }
     }
 
-    /// The names that programs have written or removed since entry `index` came in. Order: sorted.
+    /// Returns the sorted names that programs have written or removed since entry `index` was logged.
     package func names(changedSince index: Int) -> [String] {
         collect()
         return Set(lastSeen.filter { $0.value > index }.map(\.key.name)).sorted()
@@ -70,7 +70,7 @@ package final class HomeRecord {
         }
     }
 
-    /// The files that typed commands and editors have written, plus the files `others`, by name.
+    /// Returns, by name, the files that typed commands and editors have written, and the files named in `others`.
     package func writtenFiles(and others: [String] = []) -> [String: File] {
         var written: [String: File] = [:]
         let empty = Set(pathsWithoutContent.compactMap(Workspace.name))
@@ -113,13 +113,13 @@ package final class HomeRecord {
         }
     }
 
-    /// The top-level names, except those that a hidden script created and the learner has not changed.
+    /// The top-level names. A name that a hidden script created is included only if the learner has since changed it.
     package var learnersTopNames: [String] {
         let changed = names(changedSince: -1).flatMap(Mirror.lineage)
         return topNames.filter { !hiddenNames.contains($0) || changed.contains($0) }
     }
 
-    /// Runs a hidden script without recording its file operations in the home.
+    /// Runs a hidden script, and does not record the script's operations on files in the home.
     func keepingFromWorkspace<Result>(_ body: () -> Result) -> Result {
         let before = topNames
         defer { hiddenNames.formUnion(Set(topNames).subtracting(before)) }
@@ -141,7 +141,7 @@ package final class HomeRecord {
 
     // MARK: - Files from outside
 
-    /// Puts a file of the workspace into the home. One that does not fit there is left out.
+    /// Puts a workspace file into the home. A file that cannot be put there is skipped.
     func take(_ file: OutsideFile, at path: String, _ instant: SimulatedInstant) {
         let inode = Self.inode(path, instant)
         var known = contents(of: String(path.dropFirst(Workspace.home.count + 1))) ?? []
@@ -164,13 +164,13 @@ package final class HomeRecord {
         journal.takeNewlyRead().compactMap { unread.removeValue(forKey: $0) }
     }
 
-    /// The paths at which a replay has left only a size, since the recording lacks the content.
+    /// The paths whose files have only a size after a replay, because the recording lacks their content.
     package var pathsWithoutContent: [String] {
         journal.unrecorded { placeholders.filter(files.isUnread).sorted() }
     }
 
-    /// Returns what a replay needs of each of `entries` to show the same bytes: nil for a workspace
-    /// file that no program has seen, and only the size of one that no program has read.
+    /// Reduces each of `entries` to what a replay needs for identical output. If no program has seen a workspace file,
+    /// its entry becomes nil. If a program has seen the file but none has read it, the entry keeps only the size.
     func neededParts(of entries: [InputLogEntry]) -> [InputLogEntry?] {
         var needed: Set<String> = []
         for entry in entries {

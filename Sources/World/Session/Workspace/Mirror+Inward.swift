@@ -7,8 +7,8 @@ extension Mirror {
     /// Passes each change in the folder to `feed`. The first call passes every file that the
     /// session lacks. `feed` must put the file into `files` before it returns.
     ///
-    /// A dot file such as `.env` often holds secrets, and `grep -r` would put it into the proof. So
-    /// it is copied only when it is among `named`, the files that the next command names.
+    /// A dot file such as `.env` often holds secrets, and `grep -r` would put them into the proof.
+    /// So a dot file is copied only if it is in `named`, the files that the next command mentions.
     ///
     /// Call this after `carryOut`, so that a command's changes are saved before they can be replaced.
     package mutating func takeIn(
@@ -73,7 +73,7 @@ extension Mirror {
         return present
     }
 
-    /// The dot files that programs read although no command names them.
+    /// The dot files that programs read implicitly, without being named in a command.
     private static let settingsFiles: Set<Substring> = [".dockerignore", ".helmignore", ".vimrc"]
 
     /// Whether `name` is a dot file that is copied only if a command names it.
@@ -125,7 +125,7 @@ extension Mirror {
                 leftOut[name] = "the session has a folder of that name"
                 return
             }
-            // Keep a `chmod +x` from the session until the executable bit changes in the workspace.
+            // If the session ran `chmod +x`, keep that bit until the executable bit changes in the workspace.
             let keepsBit = old?.isExecutable == isExecutable && Known(inside)?.isExecutable == true
             file = .file(contents, isExecutable: isExecutable || keepsBit)
             if inside == .file(contents, isExecutable: isExecutable || keepsBit) {
@@ -142,7 +142,7 @@ extension Mirror {
                 "the lab has changed \(name), which is the workspace's; the session has yours again"
             )
         }
-        // Save content that the folder never had, such as an edited dot file, before replacing it.
+        // Before replacing a session file, save its content if the folder never had it (such as an edited dot file).
         if let own = inside.contents, own != outside.contents,
             old.map({ isInward && !$0.has(own) }) ?? true
         {

@@ -18,8 +18,8 @@ extension Mirror {
         memory.refused = memory.refused.filter { files.presence($0) != .absent }
     }
 
-    /// Like `carryOut`, for commands that `skip` has typed. It adds new files, and changes only
-    /// files that still equal `labFiles`. All other files belong to the learner and are kept.
+    /// Like `carryOut`, but for commands that `skip` has typed. New files are added. An existing file is changed only
+    /// if it still has its content from `labFiles`. All other files belong to the learner and are kept.
     package mutating func carryOutSolution(
         _ operations: [FileOperation], from files: FileSystem, labFiles: [String: [UInt8]]
     ) {
@@ -32,7 +32,7 @@ extension Mirror {
         solutionMayChange.map { $0[name] != contents } ?? false
     }
 
-    /// Applies an `undo` to the folder. In `files`, `names` are back in their state before the command.
+    /// Applies an `undo` to the folder. The undo has already restored `names` in `files` to their earlier state.
     ///
     /// `spared` are the names that were changed in the folder since the command began. They are kept.
     package mutating func takeBack(
@@ -43,7 +43,7 @@ extension Mirror {
             written: files.expanded(names).filter { !spared.contains($0) }, files, cause)
     }
 
-    /// Copies those of `names` that exist only in the session to the folder. No file is overwritten.
+    /// Copies each of `names` to the folder if it exists only in the session. No file is overwritten.
     ///
     /// Returns the files among `names` whose content differs between the folder and the session.
     @discardableResult
@@ -58,7 +58,7 @@ extension Mirror {
         }
     }
 
-    /// The known names that are among `names` or below one; what is inside a folder comes first.
+    /// Returns the known names that are in `names` or below one of them. A folder's contents precede the folder.
     private func known(below names: Set<String>) -> [String] {
         if names.isEmpty { return [] }
         return memory.known.keys.filter { Self.lineage(of: $0).contains(where: names.contains) }
@@ -107,7 +107,7 @@ extension Mirror {
         memory.known[name] = nil
     }
 
-    /// If several files have the same content, only the permission bits that they share are kept.
+    /// Remembers `mode` by content. If several files have the same content, only their common permission bits are kept.
     private mutating func remember(_ mode: UInt32, of contents: [UInt8]) {
         guard !contents.isEmpty else { return }
         if memory.modes.count >= 2 * Defaults.mirroredFiles { memory.modes = [:] }
@@ -205,7 +205,7 @@ extension Mirror {
 }
 
 extension FileSystem {
-    /// `names` and all that is below them in the home, each once, parents first.
+    /// Returns `names` and everything below them in the home, without duplicates and with parents first.
     fileprivate func expanded(_ names: [String]) -> [String] {
         var all = Set(names)
         for name in names where Direction(ofFolder: name) == .both && presence(name) == .folder {

@@ -26,7 +26,7 @@ import UserFiles
 /// 3. The size and number of files are limited (`Defaults`). Each skipped file is reported once.
 package struct Mirror: Sendable {
     let workspace: Workspace
-    /// What a later session of the same attempt needs to tell removed files from new ones.
+    /// The state that a later session in the same attempt needs to distinguish removed files from new files.
     package internal(set) var memory: Memory
     /// Whether the session has been compared with the whole folder yet.
     var isAttached = false
@@ -35,9 +35,9 @@ package struct Mirror: Sendable {
     /// The version of each file when it was last read. A file is read again only if its version
     /// changes. `known` is nil for a saved session.
     var lastRead: [String: (version: FileVersion, known: Known?)] = [:]
-    /// Set during `carryOutSolution`: the files that `skip` may change, with the lab's original content.
+    /// The files that `skip` may change, each with the lab's original content. Nil outside `carryOutSolution`.
     var solutionMayChange: [String: [UInt8]]?
-    /// What is in the folder and not in the session, and why.
+    /// The names that are in the folder but not in the session, each with the reason.
     var leftOut: [String: String] = [:]
     /// The notes that have already been shown.
     package var said: Set<String> = []
@@ -52,7 +52,7 @@ package struct Mirror: Sendable {
         /// The files that could not be written to the folder. They are retried after each command.
         var refused: Set<String> = []
         /// The permissions of removed files, by the digest of their content. The session does not
-        /// store permissions, so this lets a moved or restored file keep them.
+        /// store permissions, so this table lets a moved or restored file keep its permissions.
         var modes: [String: UInt32] = [:]
     }
 
@@ -85,7 +85,7 @@ package struct Mirror: Sendable {
         self.memory = memory.flatMap { $0.folder == path ? $0 : nil } ?? Memory(folder: path)
     }
 
-    /// Marks the files of `file` entries as known. Use this for a session without a `Memory`.
+    /// Marks the files in the `file` entries as known. Use this method for a session that has no `Memory`.
     package mutating func recall(_ entries: [InputLogEntry]) {
         for case .file(let path, let contents) in entries.map(\.input) {
             guard let name = Workspace.name(inHome: path) else { continue }
@@ -100,10 +100,10 @@ package struct Mirror: Sendable {
         mayBeScripted = true
     }
 
-    /// Whether `memory` is that of a mirror of the same folder.
+    /// Whether `memory` belongs to a mirror of this mirror's folder.
     package func isOfSameFolder(as memory: Memory?) -> Bool { memory?.folder == self.memory.folder }
 
-    /// Sentences for the learner since the last call: what is not mirrored, what was not written.
+    /// Returns the new notes for the learner about files that were not mirrored or not written.
     package mutating func takeNotes() -> [String] {
         defer { notes = [] }
         return notes.map(\.withoutControlCharacters)
@@ -113,13 +113,13 @@ package struct Mirror: Sendable {
         if said.insert(sentence).inserted { notes.append(sentence) }
     }
 
-    /// `a, b, c and 2 more`.
+    /// Formats `names` as a short list, such as `a, b, c and 2 more`.
     package static func list(_ names: [String]) -> String {
         names.prefix(3).joined(separator: ", ").withoutControlCharacters
             + (names.count > 3 ? " and \(names.count - 3) more" : "")
     }
 
-    /// `a`, `a/b` and `a/b/c` for `a/b/c`.
+    /// Returns `name` and its ancestors. For example, `a/b/c` gives `a`, `a/b` and `a/b/c`.
     package static func lineage(of name: String) -> [String] {
         let bytes = name.utf8
         return bytes.indices.filter { bytes[$0] == UInt8(ascii: "/") }

@@ -2,7 +2,7 @@ import Encoding
 import Machine
 import Userland
 
-/// Finds the files of the workspace that a command line names. Nothing is run, so a variable or a pattern names no file.
+/// Finds the workspace files that a command line mentions. Nothing is run, so variables and patterns are not expanded.
 ///
 /// ```
 /// kubectl create cm a --from-env-file=app/.env    app/.env
@@ -34,7 +34,7 @@ struct NamedFiles {
         }
     }
 
-    /// - Parameter program: The first word of the command. Nil if `word` is that word.
+    /// - Parameter program: The command's first word, or nil if `word` itself is the first word.
     private mutating func take(_ word: String, of program: String?) {
         if word.hasPart("$(") || word.hasPart("`") { return add(word) }
         if program == "echo" || program == "printf" || word.hasPrefix("--exclude") { return }
@@ -62,7 +62,7 @@ struct NamedFiles {
 }
 
 extension SessionTerminal {
-    /// Returns the names in the workspace that `line` mentions if it is typed here now.
+    /// Returns the workspace names that `line` would refer to if it were typed here now.
     package func workspaceNames(in line: String) -> Set<String> {
         guard reader == .shellOnMaster, let shell else { return [] }
         return NamedFiles(in: line, for: shell.process).names

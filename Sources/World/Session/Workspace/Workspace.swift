@@ -1,14 +1,14 @@
 package import UserFiles
 
-/// A folder of the learner's own machine that sessions show in the master's home (`Mirror`).
+/// A folder on the learner's own machine. Sessions mirror the folder into the master's home (see `Mirror`).
 ///
-/// Nothing outside the folder can be reached, neither by `..` nor by a link (`SafeFolder`).
+/// `SafeFolder` prevents access to anything outside the folder, whether through `..` or through a link.
 package struct Workspace: Sendable {
     /// Where the folder appears on the master.
     package static let home = "/root"
 
     let folder: SafeFolder
-    /// Takes the files that commands remove or replace.
+    /// Receives the files that commands remove or replace.
     package let trash: Trash
 
     /// Why a folder cannot be a workspace or cannot take a file, with a message for the user.
@@ -16,8 +16,8 @@ package struct Workspace: Sendable {
         package var description: String
     }
 
-    /// `trash` takes what commands remove or replace. Kubarium's `ownFolders`, such as those of its state
-    /// and of a kept cluster, are left out.
+    /// `trash` receives the files that commands remove or replace. `ownFolders` are Kubarium's own
+    /// folders, such as its state folder and a stored cluster's folder. They are not mirrored.
     ///
     /// - Throws: If `path` is not a readable folder, or is one of `ownFolders`.
     package init(path: String, trash: Trash = .standard, ownFolders: [String] = []) throws(Failure)
@@ -89,7 +89,7 @@ package struct Workspace: Sendable {
         do { return try folder.place(name, creating: true) } catch { throw notWritten(name, error) }
     }
 
-    /// Writes a proof into the folder. It replaces only an earlier proof, which goes to the trash.
+    /// Writes a proof into the folder. Only an earlier proof can be overwritten, and that proof goes to the trash.
     ///
     /// - Returns: The number of the earlier proof in the trash, if there was one.
     package func save(_ contents: [UInt8], as name: String) throws(Failure) -> String? {
@@ -102,7 +102,7 @@ package struct Workspace: Sendable {
         }
         do throws(FileProblem) {
             var keeper = FileKeeper(cause: "save \(name)", trash: trash)
-            // Only the owner may read a proof: it has every typed line, and the files that were read.
+            // Only the owner may read a proof, because it contains every typed line and the files that were read.
             try keeper.write(contents, to: place, mode: 0o600)
             return keeper.keptEntries
         } catch { throw notWritten(name, error) }
@@ -112,7 +112,7 @@ package struct Workspace: Sendable {
         Failure(description: "\(name) is not written to the workspace \(folder.path): \(problem)")
     }
 
-    /// The workspace name for a path on the master; nil unless the file is mirrored both ways.
+    /// Returns the workspace name for a path on the master; nil if the file is not mirrored in both directions.
     package func name(of path: String) -> String? {
         Self.name(inHome: path).flatMap { Direction(ofFile: $0) == .both ? $0 : nil }
     }
@@ -147,7 +147,7 @@ enum Direction {
     /// A dot folder and its contents, or a shell start-up file. These are not mirrored.
     case neither
 
-    /// The master has its own versions. Those from a real home folder would break its prompt.
+    /// Shell start-up files. The master has its own versions, because a real home's files would break the prompt.
     private static let shellFiles: Set<String> = [
         ".bash_history", ".bash_login", ".bash_logout", ".bash_profile", ".bashrc", ".profile",
     ]

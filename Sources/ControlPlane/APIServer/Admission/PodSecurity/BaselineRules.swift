@@ -164,7 +164,7 @@ enum BaselineRules {
                 + "securityContext.seLinuxOptions: \((types + others).joined(separator: "; "))")
     }
 
-    /// The sysctls that were declared safe later, each with the minor version that added it.
+    /// The sysctls that later releases added to the safe list, each with the minor version of that release.
     private static let laterSysctls = [
         "net.ipv4.ip_local_reserved_ports": 27, "net.ipv4.tcp_keepalive_time": 29,
         "net.ipv4.tcp_fin_timeout": 29, "net.ipv4.tcp_keepalive_intvl": 29,

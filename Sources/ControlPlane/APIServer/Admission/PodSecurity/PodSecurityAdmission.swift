@@ -3,7 +3,7 @@ import Encoding
 import Kinds
 import Simulation
 
-/// Enforces the Pod Security Standard that a namespace's labels select.
+/// Enforces the Pod Security Standard that is selected by a namespace's labels.
 ///
 /// ```
 /// pod-security.kubernetes.io/enforce=baseline     refuses the pod
@@ -19,7 +19,7 @@ struct PodSecurityAdmission: AdmissionPlugin {
     private static let namespaces = GroupVersionResource(
         group: "", version: "v1", resource: "namespaces")
     private static let pods = GroupVersionResource(group: "", version: "v1", resource: "pods")
-    /// Kinds with a template that pods will be made from.
+    /// The kinds that contain a pod template.
     private static let templates: [String: [String]] = [
         "replicationcontrollers": ["spec", "template"], "podtemplates": ["template"],
         "replicasets.apps": ["spec", "template"], "deployments.apps": ["spec", "template"],
@@ -130,8 +130,8 @@ struct PodSecurityAdmission: AdmissionPlugin {
         warnOfPods(in: request.name, policy, &request)
     }
 
-    /// Warns about existing pods that violate a namespace's stricter level; they keep running. Pods
-    /// of one controller with the same violations count once.
+    /// Warns about existing pods that violate a namespace's new, stricter level. The pods keep running. Pods with the
+    /// same violations share one warning.
     private func warnOfPods(
         in namespace: String, _ policy: PodSecurityPolicy, _ request: inout AdmissionRequest
     ) {

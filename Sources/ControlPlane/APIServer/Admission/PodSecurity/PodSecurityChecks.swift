@@ -3,12 +3,12 @@ import Encoding
 
 /// The rules of the Pod Security Standards.
 ///
-/// `restricted` contains `baseline`; where both check the same field, only the stricter rule is
+/// The `restricted` level includes the `baseline` rules. If both levels check the same field, only the stricter rule is
 /// reported.
 ///
 /// Upstream: kubernetes pod-security-admission/policy. The order is that of the checks' names.
 enum PodSecurityChecks {
-    /// The rules of `level` in Kubernetes 1.`minorVersion` that a pod or a pod template violates.
+    /// Returns the rules that a pod or pod template violates at `level`, as of Kubernetes 1.`minorVersion`.
     static func violations(
         of pod: Value, level: PodSecurityPolicy.Level, minorVersion: Int = .max
     ) -> [PodSecurityViolation] {
@@ -24,9 +24,9 @@ enum PodSecurityChecks {
 
     struct Rule: Sendable {
         var name: String
-        /// The minor version of Kubernetes that has added the rule.
+        /// The Kubernetes minor version that added the rule.
         var since = 0
-        /// The rule of `baseline` that checks the same field less strictly.
+        /// The name of the less strict `baseline` rule that this rule replaces. Both rules check the same field.
         var replaces: String?
         var check: @Sendable (PodSecuritySubject) -> PodSecurityViolation?
     }
@@ -64,7 +64,7 @@ enum PodSecurityChecks {
     ]
 }
 
-/// The parts of a pod that the checks read, and helpers to word their messages.
+/// The parts of a pod that the Pod Security checks need, with helpers that format violation messages.
 struct PodSecuritySubject: Sendable {
     let pod: Value
     let spec: Value?
@@ -106,10 +106,10 @@ struct PodSecuritySubject: Sendable {
         texts.map(GoText.quoted).joined(separator: ", ")
     }
 
-    /// The texts without duplicates, sorted alphabetically.
+    /// Returns `texts` without duplicates, sorted alphabetically.
     static func distinct(_ texts: [String]) -> [String] { Set(texts).sorted() }
 
-    /// Names the pod and containers that set a field: `pod and containers "a", "b"`.
+    /// Formats a phrase that says where a field is set, such as `pod and containers "a", "b"`.
     static func setters(pod: Bool, _ names: [String]) -> String {
         let parts = (pod ? ["pod"] : []) + (names.isEmpty ? [] : [containers(names)])
         return parts.joined(separator: " and ")

@@ -1,6 +1,6 @@
 import API
 
-/// The Pod Security level and version that a namespace's labels select.
+/// The Pod Security level and version, as set by a namespace's labels.
 ///
 /// Upstream: kubernetes pod-security-admission/api/helpers.go.
 struct PodSecurityPolicy: Hashable, Sendable {
@@ -10,7 +10,7 @@ struct PodSecurityPolicy: Hashable, Sendable {
         case restricted
     }
     var level = Level.privileged
-    /// `latest` or `v1.30`.
+    /// The policy version, such as `latest` or `v1.30`.
     var version = "latest"
 
     var text: String { "\(level.rawValue):\(version)" }

@@ -48,7 +48,7 @@ final class PolicyVariables {
         self.programs = programs
     }
 
-    /// The evaluator looks up `variables.x` as a single name before it tries `variables`.
+    /// Resolves a name. The evaluator asks for `variables.x` as a single name before it asks for `variables`.
     func value(of name: String, _ budget: inout Budget) throws(CELError) -> CELValue? {
         if let value = bindings[name] { return value }
         guard name.hasPrefix("variables.") else { return nil }

@@ -70,7 +70,7 @@ struct MutatingAdmissionPolicy: AdmissionPlugin {
         }
     }
 
-    /// The policy sees, and changes, the object in the version that its rules name.
+    /// Runs the policy on the object, converted to the API version that is specified in the policy's rules.
     private func isChanged(
         by hook: PolicyHook<MutationRules>, _ request: inout AdmissionRequest
     ) async throws(Status) -> Bool {
@@ -186,7 +186,7 @@ struct MutatingAdmissionPolicy: AdmissionPlugin {
 }
 
 extension MergeShape {
-    /// The paths in `value` of atomic lists, maps and structs, which can only be replaced as a whole.
+    /// The paths of the atomic lists, maps and structs in `value`. Atomic values can only be replaced as a whole.
     ///
     /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/mutating/patch/smd.go
     /// validatePatch.

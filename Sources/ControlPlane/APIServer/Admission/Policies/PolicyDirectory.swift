@@ -8,21 +8,21 @@ protocol PolicyRules: Sendable {
     init(_ value: Value)
 }
 
-/// A policy and binding that match a request, and the resource under which they see it.
+/// A policy and a binding that match a request. Also holds the resource and version that the policy is shown.
 struct PolicyHook<Rules: PolicyRules>: Sendable {
     let rules: Rules
     let binding: Value
     let resource: GroupVersionResource
 }
 
-/// Finds the policies of one kind, and their bindings, that match a request.
+/// Finds the policies and bindings that match a request. Each instance handles one kind of policy.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/generic.
 final class PolicyDirectory<Rules: PolicyRules>: Sendable {
     private let registry: Registry
     private let policies: GroupVersionResource
     private let bindings: GroupVersionResource
-    /// By the policy's UID and version.
+    /// The compiled policies, keyed by their UID and version.
     private let compiled: Confined<[String: Rules]>
 
     /// `resource` is the resource name of the policies, such as `validatingadmissionpolicies`.

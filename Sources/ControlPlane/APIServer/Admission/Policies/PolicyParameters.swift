@@ -1,7 +1,7 @@
 import API
 import CEL
 
-/// The objects that a binding hands to a policy as `params`.
+/// Finds the objects that a binding passes to its policy as `params`.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/generic/policy_dispatcher.go.
 struct PolicyParameters {
@@ -13,8 +13,8 @@ struct PolicyParameters {
         reference = binding["spec"]["paramRef"]
     }
 
-    /// The parameter objects; the policy is evaluated once for each. Returns `[nil]` if the policy
-    /// takes no parameters, and an empty list if they are missing and the binding allows that.
+    /// The parameter objects; the policy is evaluated once for each. Returns `[nil]` if the policy takes no parameters.
+    /// Returns an empty list if the parameters are missing and the binding allows missing parameters.
     ///
     /// - Throws: If required parameters are missing.
     func find(

@@ -2,10 +2,10 @@ import API
 import CEL
 import Kinds
 
-/// Type-checks a policy's expressions against the kinds it matches; warnings go to its status.
+/// Type-checks a policy's expressions against the kinds that it matches, and writes the warnings to its status.
 ///
-/// A policy is stored even if its expressions use fields that do not exist. This controller then
-/// checks the expressions against the types of the objects that the policy's rules name.
+/// A policy is stored even if its expressions use fields that do not exist. This controller then checks the expressions
+/// against the types of the objects listed in the policy's rules.
 ///
 /// Here the API server does the type checking. Upstream, the controller manager does it.
 ///
@@ -25,7 +25,7 @@ final class PolicyTypeChecking: ServerController {
         follower = Follower(registry.simulation)
     }
 
-    /// Follows the policies; call it once the built-in resources are registered.
+    /// Watches the policies. Call it after the built-in resources are registered.
     func follow() {
         registry.store(Self.resource)?.cache.onChange { [follower] _ in follower.wake() }
     }
@@ -51,6 +51,7 @@ final class PolicyTypeChecking: ServerController {
         }
     }
 
+    /// The policy's type-checking warnings, each in the form
     /// `{"fieldRef": "spec.validations[0].expression", "warning": "apps/v1, Kind=…: ERROR: …"}`.
     func warnings(_ policy: Value) -> [Value] {
         let kinds = kinds(in: policy["spec"]["matchConstraints"])
@@ -83,7 +84,7 @@ final class PolicyTypeChecking: ServerController {
         }
     }
 
-    /// The kinds that the rules name. Wildcards are skipped, because they match too many kinds.
+    /// The kinds listed in the resource rules. Wildcards are skipped, because they match too many kinds.
     private func kinds(in constraints: Value?) -> [ServedResource] {
         var found: [ServedResource] = []
         for rule in constraints["resourceRules"].array ?? [] {

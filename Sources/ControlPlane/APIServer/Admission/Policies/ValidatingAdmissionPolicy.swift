@@ -45,8 +45,8 @@ struct ValidationRules: PolicyRules {
 
 /// Validates objects with the CEL expressions of ValidatingAdmissionPolicy objects.
 ///
-/// A policy says what must hold; a binding says where, with which parameters, and whether a
-/// violation is denied, warned about or only audited.
+/// A policy defines the conditions. A binding defines where they apply, which parameters they use,
+/// and whether a violation causes a denial, a warning or only an audit entry.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/validating.
 final class ValidatingAdmissionPolicy: AdmissionPlugin {

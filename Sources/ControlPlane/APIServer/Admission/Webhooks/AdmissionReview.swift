@@ -48,8 +48,8 @@ enum AdmissionReview {
         ]
     }
 
-    /// `{"kind":"CreateOptions","apiVersion":"meta.k8s.io/v1","fieldManager":"kubectl"}`; null for a
-    /// stream, whose object is its options.
+    /// Builds the review's options: `{"kind":"CreateOptions","apiVersion":"meta.k8s.io/v1","fieldManager":"kubectl"}`.
+    /// Returns null for a stream request, because its options are sent as the review's object.
     private static func options(_ request: AdmissionRequest) -> Value {
         let kind: Value
         switch request.operation {
@@ -68,14 +68,14 @@ enum AdmissionReview {
     struct Answer: Sendable {
         var isAllowed: Bool
         var status: Value?
-        /// A JSON patch; nil without one.
+        /// The JSON patch; nil if the webhook sent none.
         var patch: JSONPatch?
         var warnings: [String]
     }
 
     /// Parses a webhook's response. A validating webhook may not send a patch.
     ///
-    /// - Throws: What is wrong with the answer, in upstream's words.
+    /// - Throws: Upstream's error message if the response is invalid.
     static func answer(
         _ bytes: [UInt8], uid: String, mayPatch: Bool
     ) throws(WebhookFailure) -> Answer {

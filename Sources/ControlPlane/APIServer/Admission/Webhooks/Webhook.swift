@@ -6,7 +6,7 @@ import Simulation
 struct Webhook: Sendable {
     let value: Value
     let name: String
-    /// The resource and version under which the webhook sees the request.
+    /// The resource and version in which the request is sent to the webhook.
     let resource: GroupVersionResource
 
     init(_ value: Value, seeing resource: GroupVersionResource) {

@@ -11,7 +11,7 @@ struct WebhookDispatcher: Sendable {
     let registry: Registry
     let transport: any WebhookTransport
     let authorizer: any Authorizer
-    /// `admit` for mutating webhooks, otherwise `validating`.
+    /// The type of the webhooks: `admit` if they are mutating, otherwise `validating`.
     let type: Phase
 
     enum Phase: String { case admit, validating }
@@ -58,8 +58,8 @@ struct WebhookDispatcher: Sendable {
         }
     }
 
-    /// The webhook's response; nil if its match conditions are false, or if the call fails and its
-    /// failure policy is `Ignore`.
+    /// Calls the webhook and returns its response. Returns nil if the webhook's match conditions
+    /// are false. Also returns nil if the call fails and the failure policy is `Ignore`.
     ///
     /// `shown` is the request in the webhook's version.
     ///
@@ -173,8 +173,8 @@ struct MutatingAdmissionWebhook: AdmissionPlugin {
 
 /// Calls validating webhooks, which see the final object and may reject it.
 ///
-/// All are called in parallel. If several reject, the first in configuration order is reported, not
-/// the fastest.
+/// The webhooks are called in parallel. If several reject the request, the client gets the rejection that comes first
+/// in configuration order, regardless of which arrived first.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/webhook/validating/dispatcher.go.
 struct ValidatingAdmissionWebhook: AdmissionPlugin {

@@ -11,7 +11,7 @@ package protocol WebhookTransport: Sendable {
 
 /// A webhook's address and the CAs that verify its certificate.
 package struct WebhookTarget: Sendable {
-    /// `https://hook.default.svc:443/validate?timeout=10s`.
+    /// The webhook's URL, such as `https://hook.default.svc:443/validate?timeout=10s`.
     package var url: String
     /// A Service of the cluster; nil for a server at `url`.
     package var service: Service?
@@ -28,7 +28,7 @@ package struct WebhookTarget: Sendable {
         self.timeout = timeout
     }
 
-    /// A Service, as `clientConfig.service` names it.
+    /// A reference to a Service, from `clientConfig.service`.
     package struct Service: Hashable, Sendable {
         package var namespace: String
         package var name: String
@@ -39,7 +39,7 @@ package struct WebhookTarget: Sendable {
 /// Why a webhook did not answer.
 package struct WebhookFailure: Error, Sendable, Codable, CustomStringConvertible {
     package var description: String
-    /// Whether the server responded, but with an unexpected response.
+    /// True if the server did respond, but the response was unexpected.
     private(set) var isAnswer = false
 
     package init(_ description: String) { self.description = description }

@@ -9,7 +9,7 @@ import Simulation
 ///   stored v1 ───────────────▶ request: desiredAPIVersion v2, objects ───▶ webhook
 ///   served v2 ◀─────────────── response: convertedObjects ◀───────────────┘
 /// ```
-/// The webhook may change everything except the object's identity. In the metadata, only its
+/// The webhook may change everything except the object's identity. Within the metadata, only
 /// changes to labels and annotations are kept.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go.
@@ -20,7 +20,7 @@ struct ConversionWebhook: Sendable {
     private let transport: any WebhookTransport
     private let simulation: Simulation
 
-    /// Nil for a definition whose versions differ in name only.
+    /// Returns nil if the definition needs no webhook, because its versions differ only in name.
     init?(
         _ definition: CustomDefinition, transport: any WebhookTransport, simulation: Simulation
     ) {

@@ -10,7 +10,7 @@ import Simulation
 /// here in order. The selector may use a field that only the served version has, so it is applied
 /// to the converted old and new objects.
 final class ConvertedChanges: Sendable {
-    /// Brings stored objects into the version that is watched.
+    /// Converts stored objects to the version that is being watched.
     typealias Conversion = @Sendable ([Value]) async throws(Status) -> [Value]
 
     private enum Item: Sendable {

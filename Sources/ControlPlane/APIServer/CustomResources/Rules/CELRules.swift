@@ -15,13 +15,13 @@ struct CELRules {
     private static let advice =
         " (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, "
         + "maps, and strings are declared)"
-    /// The name of the type of `self` in messages. Upstream appends the clock's nanoseconds instead of 0.
+    /// The type name of `self` in messages. Upstream appends the clock's nanoseconds instead of `0`.
     private static let selfType = "selfType0"
 
     /// A schema's position in the object, as needed to check its rules.
     private struct Place {
         var path: FieldPath
-        /// How many values of this schema an object can have; nil if nothing limits them.
+        /// The maximum number of values in one object that use this schema; nil if there is no limit.
         var count: Double?
         /// The outermost enclosing list whose items have no keys. Rules inside it cannot use `oldSelf`.
         var list: FieldPath?
@@ -35,7 +35,7 @@ struct CELRules {
     private var errors: [FieldError] = []
     private var costs: [(path: FieldPath, cost: Double)] = []
 
-    /// The rules of the schemas at `flawed` are not compiled.
+    /// Checks the rules in `schema`. Subschemas whose paths are in `flawed` are not compiled.
     static func problems(
         _ schema: StructuralSchema, at path: FieldPath, except flawed: Set<FieldPath>
     ) -> [FieldError] {

@@ -1,14 +1,14 @@
 import API
 import CEL
 
-/// The compiled CEL rules of a schema, in a tree of its shape; branches without rules are left out.
+/// The compiled CEL rules of a schema, in a tree that mirrors the schema. Branches without rules are omitted.
 struct RuleTree: Sendable {
     let schema: StructuralSchema
     /// The type of `self` at this node; nil if no rule can be placed here.
     let type: CELType?
     let rules: [ValidationRule]
     private let members: [String: RuleTree]
-    /// The subtree for `additionalProperties` or for list items. It has at most one element.
+    /// The subtree for `additionalProperties` or for list items. The array has at most one element.
     private let others: [RuleTree]
 
     /// Nil if neither `schema` nor its nested schemas have a rule.

@@ -28,7 +28,7 @@ struct RuleValidator {
         return validator.errors
     }
 
-    /// The error that is reported instead of evaluating the rules if the object's structure is invalid.
+    /// The error that is reported when the rules are skipped because the object's structure is invalid.
     static let unchecked = FieldError.invalid(
         "<nil>", .null,
         "some validation rules were not checked because the object was invalid; correct the "

@@ -1,16 +1,17 @@
 import API
 import CEL
 
-/// The maximum sizes of a schema's values: as declared, or else what fits into one request.
+/// The maximum sizes of a schema's values. If the schema declares no limit, the size of one request is the limit.
 ///
 /// Upstream: kubernetes apiserver/pkg/cel/common/schemas.go, the estimates of maximal lengths.
 struct SchemaSizes: SizedType {
     let schema: StructuralSchema
 
-    /// Unit: bytes of the largest request. Source: etcd's and the API server's limit.
+    /// The maximum size of a request in bytes. Source: etcd's and the API server's limit.
     private static let requestMax = 3.0 * 1024 * 1024
 
-    /// False for an object with named fields, whose comparison has an estimated cost of zero.
+    /// Whether the schema is a map rather than an object with named fields. Comparing objects with named fields has an
+    /// estimated cost of zero.
     var isMap: Bool { if case .only = schema.additional { true } else { false } }
 
     var sizeMax: Double {
@@ -35,7 +36,7 @@ struct SchemaSizes: SizedType {
         return nil
     }
 
-    /// How many values of this schema, each with a comma, fit into one request.
+    /// How many comma-separated values of this schema fit into one request.
     var countMax: Double { (Self.requestMax / (Self.least(schema) + 1)).rounded(.down) }
 
     /// The declared maximum number of items in a list or a map; nil if there is no such limit.
@@ -65,7 +66,7 @@ struct SchemaSizes: SizedType {
 
     private static let leastFormatted = ["date": 12.0, "date-time": 21, "duration": 3]
 
-    /// The size of the shortest valid value as JSON. Unit: bytes.
+    /// The size in bytes of the shortest valid value, encoded as JSON.
     private static func least(_ schema: StructuralSchema) -> Double {
         switch schema.type {
         case "boolean": return 4

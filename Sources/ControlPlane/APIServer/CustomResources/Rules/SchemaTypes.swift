@@ -7,8 +7,8 @@ import CEL
 ///
 /// Upstream: kubernetes apiserver/pkg/cel/common/schemas.go SchemaDeclType.
 enum SchemaTypes {
-    /// The CEL type of `schema`, called `name`; nil if the schema has no usable type. The root type
-    /// also has the object's kind and name.
+    /// Returns a CEL type called `name` for `schema`; nil if the schema has no usable type. The
+    /// root type also has fields for the object's kind and name.
     static func type(of schema: StructuralSchema, name: String, isRoot: Bool) -> CELType? {
         if schema.isIntOrString { return .dyn }
         switch schema.type {

@@ -2,8 +2,8 @@ import API
 import CEL
 import Encoding
 
-/// One entry of `x-kubernetes-validations`: an expression over `self`, and on updates `oldSelf`,
-/// which must be true.
+/// One entry of `x-kubernetes-validations`: an expression that must be true. The expression can use `self` and, on an
+/// update, `oldSelf`.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema/cel/compilation.go.
 struct ValidationRule: Sendable {

@@ -2,8 +2,7 @@ import Synchronization
 import API
 import Encoding
 
-/// The documents of built-in groups, which are the same for every server of the process: each is
-/// made when it is first asked for.
+/// The OpenAPI documents of built-in groups. All servers in the process share them, and each is built on first use.
 ///
 /// Threads do not wait for each other. If two request the same document at once, both build it and
 /// one result is kept.

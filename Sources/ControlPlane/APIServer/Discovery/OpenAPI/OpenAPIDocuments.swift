@@ -3,8 +3,8 @@ import Digests
 import Encoding
 import Simulation
 
-/// The OpenAPI documents of a server, each built on first use and cached until a
-/// CustomResourceDefinition changes its content.
+/// The OpenAPI documents of a server, each built on first use and cached until a change to a
+/// CustomResourceDefinition affects the document.
 ///
 /// The index gives each document a URL with a hash of its content. Clients may cache such a URL
 /// forever, so kubectl downloads each document only once.
@@ -62,7 +62,7 @@ final class OpenAPIDocuments: Sendable {
         }
         if path == "/openapi/v3" {
             var response = answer(index, request)
-            // Upstream sets no Content-Type, so Go detects plain text.
+            // Upstream sets no Content-Type here, so Go's HTTP server detects the body as plain text.
             response.headers["Content-Type"] = "text/plain; charset=utf-8"
             response.headers["Etag"] = nil
             return response
@@ -106,7 +106,7 @@ final class OpenAPIDocuments: Sendable {
 
     // MARK: - Making them
 
-    /// Drops cached documents that describe custom resources when the catalog has changed.
+    /// Drops the cached documents for custom resources if the catalog has changed.
     private func forgetOld() {
         let generation = registry.catalogGeneration
         guard generation != state.value.generation else { return }

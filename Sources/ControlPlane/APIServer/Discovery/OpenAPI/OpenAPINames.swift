@@ -1,6 +1,6 @@
 import API
 
-/// The names of types in OpenAPI documents, and the prefixes of references to them.
+/// The type names in OpenAPI documents, and the prefixes for `$ref` references to those types.
 ///
 /// ```
 /// core/v1.Pod            io.k8s.api.core.v1.Pod
@@ -13,7 +13,7 @@ enum OpenAPINames {
     enum Version: Sendable {
         case v2, v3
 
-        /// What a reference to a type begins with.
+        /// The prefix of a reference to a type.
         var root: String { self == .v2 ? "#/definitions/" : "#/components/schemas/" }
 
         func reference(_ name: String) -> Value { ["$ref": .string(root + name)] }
@@ -22,7 +22,7 @@ enum OpenAPINames {
     /// The OpenAPI name of a built-in type, given its name in `Schema`.
     static func type(_ name: String) -> String { Schema.openAPIName(of: name) }
 
-    /// The name of a custom resource's type: the group backwards, the version, the kind.
+    /// The name of a custom resource's type, which consists of the reversed group, the version and the kind.
     static func custom(_ version: GroupVersion, kind: String) -> String {
         let group = version.group.split(separator: ".").reversed().joined(separator: ".")
         return "\(group).\(version.version).\(kind)"
@@ -33,8 +33,8 @@ enum OpenAPINames {
         Schema.shared.type(of: kind).map { type($0.name) }
     }
 
-    /// Upstream's tag for a group: `rbacAuthorization` for `rbac.authorization.k8s.io`, `core` for
-    /// the core group.
+    /// Upstream's tag for a group. For example, `rbac.authorization.k8s.io` has the tag `rbacAuthorization`, and the
+    /// core group has the tag `core`.
     static func tag(_ group: String) -> String {
         guard !group.isEmpty else { return "core" }
         let name = group.hasSuffix(".k8s.io") ? String(group.dropLast(7)) : group

@@ -2,11 +2,11 @@ import API
 
 /// One HTTP method at one path, independent of the OpenAPI version.
 struct OpenAPIOperation: Sendable {
-    /// In lower case: `get`.
+    /// The HTTP method in lower case, such as `get`.
     var method: String
-    /// An ID such as `readCoreV1NamespacedPod`, from which client generators derive function names.
+    /// An ID such as `readCoreV1NamespacedPod`. Client generators use it to name a function.
     var id: String
-    /// A tag such as `core_v1`, from which client generators derive class names.
+    /// A tag such as `core_v1`. Client generators use it to name a class.
     var tag: String
     var description: String
     /// `x-kubernetes-action`; nil for a non-resource path.
@@ -63,7 +63,7 @@ struct OpenAPIOperation: Sendable {
     }
 }
 
-/// A path with what its methods do.
+/// A path and its operations.
 struct OpenAPIPath: Sendable {
     var path: String
     var parameters: [OpenAPIParameter]

@@ -14,7 +14,7 @@ struct OpenAPIPaths {
     let version: GroupVersion
     let custom: [CustomKind]
 
-    /// Sorted by path.
+    /// The paths of `resources`, sorted.
     func paths(_ resources: [APIResource]) -> [OpenAPIPath] {
         var paths = [discovery]
         for resource in resources {
@@ -28,7 +28,7 @@ struct OpenAPIPaths {
 
     private var base: String { version.group.isEmpty ? "/api/v1" : "/apis/\(version)" }
     private var tag: String { "\(OpenAPINames.tag(version.group))_\(version.version)" }
-    /// The group and version in operation IDs, such as `CoreV1`.
+    /// The group and version as they appear in operation IDs, such as `CoreV1`.
     private var prefix: String {
         OpenAPINames.capitalized(OpenAPINames.tag(version.group))
             + OpenAPINames.capitalized(version.version)

@@ -6,7 +6,7 @@ struct OpenAPIResource {
     let resource: APIResource
     /// The path prefix, such as `/apis/apps/v1`.
     let base: String
-    /// The group and version in operation IDs, such as `AppsV1`.
+    /// The group and version as they appear in operation IDs, such as `AppsV1`.
     let prefix: String
     let tag: String
     let custom: CustomKind?
@@ -26,7 +26,7 @@ struct OpenAPIResource {
 
     private var scope: String { resource.isNamespaced ? "/namespaces/{namespace}" : "" }
     private var places: [OpenAPIParameter] { resource.isNamespaced ? [.namespace] : [] }
-    /// The resource in operation IDs, such as `NamespacedPod`.
+    /// The resource as it appears in operation IDs, such as `NamespacedPod`.
     private var subject: String { (resource.isNamespaced ? "Namespaced" : "") + resource.kind }
 
     /// The type name for `kind`, which is the kind of this resource, of its list or of a subresource.
@@ -135,7 +135,7 @@ struct OpenAPIResource {
             parameters: [.objectName] + places + [.pretty], operations: operations)
     }
 
-    /// Resources whose deletion answers with the object rather than with a Status.
+    /// Whether a delete returns the object instead of a Status.
     private var returnsDeleted: Bool {
         ResourceTraits(GroupResource(group: resource.group, resource: resource.name))
             .returnsDeletedObject

@@ -38,7 +38,7 @@ struct OpenAPISchemas {
         return (kinds + machinery).filter { seen.insert($0).inserted }
     }
 
-    /// The schemas of the types `names` (OpenAPI names) and of all types that they refer to.
+    /// The schemas for the OpenAPI type names in `names`, and for all types that those schemas refer to.
     func closure(of names: Set<String>) -> Object {
         var pending = names
         var found: [String: Value] = [:]

@@ -1,7 +1,7 @@
 import API
 
-/// The OpenAPI v2 document: all group versions in one. Client generators read it, and kubectl reads
-/// it for a kind that is in no v3 document.
+/// The OpenAPI v2 document, which covers all group versions. Client generators read this document. kubectl reads it
+/// only if a kind is missing from the v3 documents.
 ///
 /// Shared parameters in OpenAPI v2 have plain names; upstream's names contain a hash.
 enum OpenAPIV2 {
@@ -47,8 +47,8 @@ enum OpenAPIV2 {
         return .object(Object(uniqueMembers: sorted.map { (name: $0.key, value: $0.value) }))
     }
 
-    /// Whether a parameter is defined once and referenced. Path parameters, the two parameters
-    /// called `path`, and those of `log` and `exec` are written inline.
+    /// Whether a parameter is defined once and referenced. These are written inline instead: parameters in
+    /// the URL path, the two parameters named `path`, and the parameters of `log` and `exec`.
     private static func isShared(_ parameter: OpenAPIParameter) -> Bool {
         !parameter.isInPath && parameter != .rest
             && !(OpenAPIParameter.log + OpenAPIParameter.exec).contains(parameter)

@@ -1,11 +1,11 @@
 import API
 import Encoding
 
-/// The OpenAPI v2 document as a message `openapi.v2.Document`, which kubectl asks for.
+/// Encodes the OpenAPI v2 document as the protobuf message `openapi.v2.Document`, the format that kubectl requests.
 ///
 /// Source: the field numbers of github.com/google/gnostic-models openapiv2/OpenAPIv2.proto.
 enum OpenAPIV2Protobuf {
-    /// Two spellings of the same media type: the one in responses, and the one that kubectl requests.
+    /// Two spellings of one media type. Responses use the first, and kubectl requests the second.
     static let mediaTypes = [".", "@"].map {
         "application/com.github.proto-openapi.spec.v2\($0)v1.0+protobuf"
     }
@@ -74,7 +74,7 @@ enum OpenAPIV2Protobuf {
         writer.message(2) { item in item.message(1) { encode(schema: schema, into: &$0) } }
     }
 
-    /// `ParametersItem`s: a parameter or a reference to one.
+    /// Writes each parameter as a `ParametersItem`, which holds either a parameter or a reference to one.
     private static func items(_ field: Int, _ parameters: Value, into writer: inout WireWriter) {
         for parameter in parameters.array ?? [] {
             writer.message(field) { item in
@@ -111,14 +111,14 @@ enum OpenAPIV2Protobuf {
 
     // MARK: - Types
 
-    /// `Definitions` and `Properties`: schemas by name.
+    /// Writes a map from names to schemas, in the format of the `Definitions` and `Properties` messages.
     private static func named(_ schemas: Value?, into writer: inout WireWriter) {
         for (name, schema) in schemas.object ?? Object() {
             writer.named(1, name) { encode(schema: schema, into: &$0) }
         }
     }
 
-    /// The limits of a value, by their fields.
+    /// The protobuf field number of each keyword that limits a value.
     private static let limits = [
         "exclusiveMaximum": 8, "exclusiveMinimum": 10, "maxLength": 11, "minLength": 12,
         "maxItems": 14, "minItems": 15, "uniqueItems": 16, "maxProperties": 17,

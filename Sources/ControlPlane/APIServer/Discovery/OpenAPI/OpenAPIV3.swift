@@ -2,8 +2,8 @@ import API
 
 /// The OpenAPI v3 documents, one for each group version: paths, parameters and types.
 ///
-/// kubectl asks here whether the server checks fields itself (`fieldValidation` of a kind's PATCH),
-/// and then leaves validation to the server; `kubectl explain` reads the types.
+/// If a kind's PATCH operation lists `fieldValidation`, kubectl leaves field validation to the server.
+/// `kubectl explain` reads the types.
 enum OpenAPIV3 {
     /// What follows `/openapi/v3/` in the documents' paths: `api/v1`, `apis/apps`, `version`.
     static func names(_ catalog: ResourceCatalog) -> [String] {
@@ -17,7 +17,7 @@ enum OpenAPIV3 {
         return names.sorted()
     }
 
-    /// `api/v1` or `apis/apps/v1`.
+    /// The name of a group version's document, such as `api/v1` or `apis/apps/v1`.
     static func name(of version: GroupVersion) -> String {
         version.group.isEmpty ? "api/\(version)" : "apis/\(version)"
     }

@@ -7,7 +7,7 @@ import Kinds
 enum AccessReviewRules {
     /// The validation errors of a review; empty for a kind that has no fields to validate.
     ///
-    /// `namespace` is that of the request's path.
+    /// `namespace` is the namespace in the request's path.
     static func problems(of review: Value, kind: String, namespace: String) -> FieldErrorList {
         let spec = review["spec"]
         switch kind {
@@ -21,7 +21,7 @@ enum AccessReviewRules {
         }
     }
 
-    /// A review must ask about exactly one of a resource and a non-resource path.
+    /// A review must specify either a resource or a non-resource path, but not both.
     private static func subject(_ spec: Value?) -> FieldErrorList {
         switch (spec["resourceAttributes"], spec["nonResourceAttributes"]) {
         case (nil, nil):

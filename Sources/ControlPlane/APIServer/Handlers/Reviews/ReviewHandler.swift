@@ -5,7 +5,7 @@ import Simulation
 
 /// Handles reviews: objects that are answered but not stored.
 ///
-/// `SubjectAccessReview` and its two variants, `SelfSubjectRulesReview`, `SelfSubjectReview`,
+/// These are `SubjectAccessReview` with its two variants, `SelfSubjectRulesReview`, `SelfSubjectReview` and
 /// `TokenReview`.
 struct ReviewHandler: Sendable {
     let registry: Registry

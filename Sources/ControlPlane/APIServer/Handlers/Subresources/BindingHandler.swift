@@ -9,7 +9,7 @@ import Simulation
 struct BindingHandler: Sendable {
     let writer: ResponseWriter
 
-    /// `pod` is the name in the path; nil for `/bindings`, where the body names it.
+    /// Binds a pod. `pod` is the name in the path; it is nil for `/bindings`, where only the body names the pod.
     func handle(
         _ context: RequestContext, _ target: ResourceHandler.Target, pod: String?
     ) async throws(Status) -> APIResponse {
@@ -50,7 +50,7 @@ struct BindingHandler: Sendable {
             ? nil : node["kind"].notSupported(["Node", "<empty>"])
     }
 
-    /// A binding with a uid applies only to that pod, not to another one of the same name.
+    /// If the binding specifies a uid, it applies only to the pod with that uid, not to another pod of the same name.
     private static func checkIdentity(
         of pod: Value, uid: String, in target: ResourceHandler.Target
     ) throws(Status) {
@@ -65,7 +65,7 @@ struct BindingHandler: Sendable {
                 + "UID in object meta: \(stored)")
     }
 
-    /// The pod takes over the labels and annotations of the binding.
+    /// Returns the bound pod, with the binding's labels and annotations copied to it.
     private static func bound(
         _ pod: Value, to node: String, now: String, labels: [String: String],
         notes: [String: String]

@@ -2,8 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// `log`, `exec`, `attach` and `portforward`: finds the container and its node, and lets the
-/// kubelet answer.
+/// Handles `log`, `exec`, `attach` and `portforward`: finds the container and its node, and calls the kubelet.
 ///
 /// Upstream: kubernetes pkg/registry/core/pod/strategy.go LogLocation, streamLocation.
 struct ContainerStreamHandler: Sendable {

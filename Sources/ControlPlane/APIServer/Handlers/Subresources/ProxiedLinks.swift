@@ -13,7 +13,7 @@ struct ProxiedLinks: Sendable {
     /// The proxy's path, which is prepended to the server's own paths.
     private let prefix: String
 
-    /// `target` is the path that the server sees, `path` the one that the client asked for.
+    /// `target` is the path that the backend server receives. `path` is the path that the client requested.
     init(target: String, seenAs path: String) {
         let own = path.hasSuffix(target) ? path.dropLast(target.count) : path[...]
         prefix = own.hasSuffix("/") ? String(own.dropLast()) : String(own)
@@ -60,7 +60,7 @@ struct ProxiedLinks: Sendable {
         return link.hasPrefix("/") ? prefix + link : prefix + "/" + link
     }
 
-    /// Attributes that hold links, of any element.
+    /// The attributes that hold links. They are rewritten in any element.
     private static let attributes: Set<String> = [
         "action", "background", "cite", "classid", "codebase", "data", "formaction", "href", "icon",
         "longdesc", "manifest", "poster", "profile", "src", "usemap",

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// `proxy` of pods, services and nodes: passes a request on to a server inside the cluster.
+/// Handles the `proxy` subresource of pods, Services and nodes: forwards a request to a server in the cluster.
 ///
 /// ```
 ///   /api/v1/namespaces/default/services/https:web:main/proxy/a/b?c=d
@@ -69,7 +69,7 @@ struct ProxyHandler: Sendable {
         return backend
     }
 
-    /// One of the addresses behind a service, by the number or the name of the service's port.
+    /// Finds an endpoint of a Service, given the number or the name of the Service's port.
     ///
     /// Differs: the Service proxy always uses the first ready endpoint; upstream picks one at
     /// random.
@@ -77,7 +77,7 @@ struct ProxyHandler: Sendable {
         _ name: ProxyName, _ target: ResourceHandler.Target
     ) async throws(Status) -> ProxyBackend {
         let service = try await target.store.get(namespace: target.namespace, name: name.name)
-        // Endpoints identify the Service's ports by name. An unnamed port is also unnamed there.
+        // Endpoints refer to a Service port by name. An unnamed Service port matches an unnamed endpoint port.
         var portName = name.port
         if let number = Int(name.port) {
             let port = service["spec"]["ports"].array?.first { $0["port"].int == number }
@@ -139,7 +139,7 @@ struct ProxyHandler: Sendable {
     }
 }
 
-/// `name`, `name:port`, `scheme:name:port`.
+/// The target of a proxy request, written as `name`, `name:port` or `scheme:name:port`.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/net SplitSchemeNamePort.
 struct ProxyName: Sendable {
@@ -147,7 +147,7 @@ struct ProxyName: Sendable {
     var name: String
     var port = ""
 
-    /// - Throws: 400 for anything else.
+    /// - Throws: 400 if `text` has none of the three forms.
     init(_ text: String) throws(Status) {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
         switch parts.count {

@@ -88,7 +88,7 @@ struct ScaleHandler: Sendable {
         return writer.object(shown, negotiation: target.negotiation)
     }
 
-    /// The object with as many replicas as `scale` wants.
+    /// Returns the object with its replica count set from `scale`.
     ///
     /// - Throws: 400 if `scale` names another object, 422 for negative replicas.
     static func apply(
@@ -123,8 +123,8 @@ struct ScaleHandler: Sendable {
 
     /// Builds the Scale from an object's fields.
     ///
-    /// - Throws: 500 for a custom resource without a desired replica count, unless the request is
-    ///   about to set the count.
+    /// - Throws: 500 if a custom resource lacks a desired replica count and the request does not
+    ///   set one.
     static func scale(
         of object: Value, _ resource: ServedResource, mayLackReplicas: Bool = false
     ) throws(Status) -> Value {

@@ -6,7 +6,7 @@ enum SubresourceAdmission {
     /// `body` is the posted object of `kind`, and `old` is the object that it replaces. Returns the
     /// body as mutated by webhooks.
     ///
-    /// - Throws: As `admitPart` does.
+    /// - Throws: The same errors as `admitPart`.
     @discardableResult
     static func check(
         _ context: RequestContext, _ target: ResourceHandler.Target, _ subresource: String,

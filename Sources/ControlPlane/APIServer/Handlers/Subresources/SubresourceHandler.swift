@@ -48,7 +48,7 @@ struct SubresourceHandler: Sendable {
         }
     }
 
-    /// Resources that are not stored: `bindings`, `componentstatuses`.
+    /// Handles the resources that are not stored: `bindings` and `componentstatuses`.
     func handleUnstored(
         _ context: RequestContext, resource: ServedResource
     ) async throws(Status) -> APIResponse {
@@ -112,7 +112,7 @@ struct SubresourceHandler: Sendable {
     }
 }
 
-/// `{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Success","code":201}`
+/// Returns `{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Success","code":201}`.
 func createdStatus() -> Value {
     [
         "kind": "Status", "apiVersion": "v1", "metadata": .object(Object()), "status": "Success",

@@ -39,7 +39,7 @@ struct TokenRequestHandler: Sendable {
             answer, status: 201, negotiation: target.negotiation)
     }
 
-    /// The resource under which a TokenRequest's fields are tracked; it is never stored.
+    /// The resource that field tracking uses for a TokenRequest. A TokenRequest is never stored.
     private static let resource = ServedResource(
         resource: GroupVersionResource(
             group: "authentication.k8s.io", version: "v1", resource: "tokenrequests"),
@@ -102,8 +102,8 @@ struct TokenRequestHandler: Sendable {
             [.invalid("spec.expirationSeconds", .int(Int64(seconds)), problem)])
     }
 
-    /// Binds the token to a pod that uses the account, to a secret or to a node. The token is valid
-    /// only while that object exists.
+    /// Binds the token to a secret, a node, or a pod that uses the account. The token is valid only
+    /// while that object exists.
     private func bind(
         _ subject: inout TokenIssuer.Subject, to reference: Value?, account: String
     ) async throws(Status) {
@@ -129,7 +129,7 @@ struct TokenRequestHandler: Sendable {
         (object["metadata"]["name"].string ?? "", object["metadata"]["uid"].string ?? "")
     }
 
-    /// - Throws: 404 if the object does not exist, and 409 if its uid differs from the reference's.
+    /// - Throws: 404 if the object does not exist, and 409 if the reference specifies a different uid.
     private func find(
         _ name: String, _ reference: Value, in namespace: String
     ) async throws(Status) -> Value {

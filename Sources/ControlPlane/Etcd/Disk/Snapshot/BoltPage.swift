@@ -10,19 +10,19 @@
 ///   branch               position:4  keySize:4  page:8
 /// ```
 /// Numbers are little-endian, and positions are counted from the element itself. A page with a long
-/// value continues in the next `overflow` pages. The value for a bucket's name is the number of its
-/// root page. A small bucket may have root 0, followed inline by its only page.
+/// value continues in the next `overflow` pages. A bucket's name maps to the number of the bucket's
+/// root page. For a small bucket, that number may be 0; the bucket's only page then follows inline.
 ///
 /// Upstream: go.etcd.io/bbolt page.go, bucket.go, db.go.
 enum BoltPage {
     static let size = 4096
     static let headSize = 16
     static let elementSize = 16
-    /// A leaf's flag for an element that is a bucket.
+    /// The flag that marks a leaf element as a bucket.
     static let bucketFlag: UInt32 = 1
     static let magic: UInt32 = 0xed0c_daed
     static let version: UInt32 = 2
-    /// Unit: bytes of a meta page before its checksum.
+    /// The number of bytes in a meta page before its checksum.
     static let metaSize = 56
 
     enum Kind: UInt16 {
@@ -41,7 +41,7 @@ struct BoltBucket: Hashable, Sendable {
     }
 
     var name: String
-    /// In the order of their keys.
+    /// The items, sorted by key.
     var items: [Item]
 
     /// Sorts the items.

@@ -3,7 +3,7 @@ import Encoding
 /// Reads the buckets of an untrusted bbolt file (`BoltPage`).
 struct BoltReader {
     private let file: [UInt8]
-    /// How many more pages may be read; stops a damaged tree with a cycle.
+    /// How many more pages may be read. The limit prevents an endless loop if a damaged tree has a cycle.
     private var pagesLeft: Int
 
     private init(_ file: [UInt8]) {
@@ -23,7 +23,7 @@ struct BoltReader {
             let page = UInt64(littleEndian: element.value.prefix(8))
             let items =
                 page == 0
-                // An inline bucket's only page follows the two numbers of its header.
+                // The header of an inline bucket has two numbers, and the bucket's only page follows them.
                 ? try Self.elements(of: Array(element.value.dropFirst(16)), .leaf)
                 : try reader.elements(below: page)
             buckets.append(
@@ -44,7 +44,7 @@ struct BoltReader {
         var value: [UInt8]
     }
 
-    /// The root page from the newer of the two meta pages, ignoring a damaged one.
+    /// The root page that the newer of the two meta pages names. A damaged meta page is ignored.
     private func root() throws(EtcdError) -> UInt64 {
         var newest: (transaction: UInt64, root: UInt64)?
         for start in [0, BoltPage.size] where file.count >= start + BoltPage.size {

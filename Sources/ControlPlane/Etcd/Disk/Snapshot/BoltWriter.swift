@@ -2,8 +2,7 @@ import Encoding
 
 /// Writes buckets as a bbolt file (`BoltPage`).
 struct BoltWriter {
-    /// An entry of a page: in a leaf a key and its value, in a branch a child page and its first
-    /// key.
+    /// An entry of a page. In a leaf, it is a key and its value. In a branch, it is a child page and its first key.
     private struct Element {
         var flags: UInt32 = 0
         var key: [UInt8]
@@ -13,7 +12,7 @@ struct BoltWriter {
         var size: Int { BoltPage.elementSize + key.count + value.count }
     }
 
-    /// The pages from number 3 on.
+    /// The bytes of page 3 and all later pages.
     private var body: [UInt8] = []
     private var nextPage: UInt64 { UInt64(3 + body.count / BoltPage.size) }
 
@@ -95,7 +94,7 @@ struct BoltWriter {
         for word in [BoltPage.magic, BoltPage.version, UInt32(BoltPage.size), 0] {
             meta += word.littleEndianBytes
         }
-        // The root bucket with its sequence, the free list, the number of pages, the transaction.
+        // Write the root bucket and its sequence, the free list's page, the page count and the transaction number.
         for word in [root, 0, 2, nextPage, number] { meta += word.littleEndianBytes }
         var checksum = FNV1a64()
         checksum.combine(meta)

@@ -7,7 +7,7 @@ import Encoding
 /// | `key`                 | revision           | key and value as a message              |
 /// | `lease`               | id                 | id and seconds as a message             |
 /// | `meta`                | `term`, ...        | numbers, most significant byte first    |
-/// | `auth`                | `authEnabled`, ... | whether, and at which revision          |
+/// | `auth`                | `authEnabled`, ... | whether auth is on; the auth revision   |
 /// | `authUsers`           | name               | password's hash and roles as a message  |
 /// | `authRoles`           | name               | permissions as a message                |
 /// | `alarm`               | member and kind    | nothing                                 |
@@ -119,7 +119,7 @@ extension DiskContents {
         header.raftIndex = number("consistent_index")
         header.raftTerm = number("term")
         header.revision = records.last?.revision.main ?? 1
-        // A real etcd also drops the tombstone of the compaction's own revision.
+        // A real etcd also drops a tombstone whose revision equals the compaction revision.
         let compacted = meta?["finishedCompactRev"].flatMap { Revision(backendKey: $0) }
         header.compactRevision = min(compacted?.main ?? 0, header.revision)
         settings = try StateSettings(items)
@@ -151,7 +151,7 @@ extension StateSettings {
 // MARK: - Rows
 
 extension Revision {
-    /// Seventeen bytes: both numbers with `_` between them.
+    /// The revision as a 17-byte key: `main`, an underscore and `sub`.
     var backendKey: [UInt8] { main.bigEndianBytes + [UInt8(ascii: "_")] + sub.bigEndianBytes }
 
     /// Nil unless the key begins with a revision; any further bytes are ignored.
@@ -198,7 +198,7 @@ private struct UserRow: WireMessage {
 }
 
 extension PasswordHash {
-    /// The size of the SHA-256 digest at the end of a row's hash. Unit: bytes.
+    /// The size in bytes of the SHA-256 digest at the end of a row's hash.
     private static let digestBytes = 32
 
     fileprivate var rowBytes: [UInt8] { salt + digest }

@@ -3,9 +3,9 @@ package import Simulation
 extension EtcdProcess {
     /// Creates the data directory of a new cluster from a snapshot's keys, leases and users.
     ///
-    /// The members and the log index are not restored, so that no old member can mistake the new cluster for
-    /// its own. The term is restored, because it counts the cluster's starts and each start needs different
-    /// random numbers. Otherwise a new object could get the uid of a restored one.
+    /// The members and the log index are not restored, so that no old member can mistake the new cluster for the old
+    /// one. The term is restored, because it records how often the cluster has started, and each start must use
+    /// different random numbers. Otherwise a new object could get the uid of a restored object.
     ///
     /// - Throws: `.disk` if the snapshot is damaged, or the directory is in use.
     ///
@@ -22,7 +22,7 @@ extension EtcdProcess {
             directory: directory,
             origin: DiskOrigin(seed: simulation.seed, start: simulation.now))
         var batch = DiskBatch(contents)
-        // The snapshot's cluster has started at least once, and the term must have room to grow.
+        // Clamp the term: the snapshot's cluster has started at least once, and the term needs room to grow.
         let fresh = DiskHeader()
         batch.header.raftTerm = min(max(contents.header.raftTerm, fresh.raftTerm + 1), 1 << 31)
         batch.header.raftIndex = fresh.raftIndex

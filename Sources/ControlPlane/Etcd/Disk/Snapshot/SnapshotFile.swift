@@ -9,8 +9,8 @@ import Encoding
 /// ```
 /// A real `etcdutl` can restore this file, and Kubarium can restore a real etcd's snapshot.
 ///
-/// A file has no hash unless its length is 32 more than a multiple of 512. A file whose hash does
-/// not match was truncated or modified. Both are rejected.
+/// A file has a hash only if its length is 32 more than a multiple of 512. A file without a hash is
+/// rejected. So is a truncated or modified file, because its hash does not match.
 ///
 /// Upstream: etcd etcdutl/snapshot/v3_snapshot.go `hasChecksum`, `saveDB`.
 struct SnapshotFile: Sendable {
@@ -52,12 +52,12 @@ struct SnapshotFile: Sendable {
 
 /// The output of `etcdutl snapshot status` for a file.
 package struct SnapshotStatus: Sendable, Hashable {
-    /// CRC-32C of the names of all buckets and of all that is in them.
+    /// The CRC-32C checksum of the names and contents of all buckets.
     package var hash: UInt32
     package var revision: Int64 = 0
     /// The number of keys in all buckets.
     package var totalKeys = 0
-    /// Unit: bytes, without the hash at the end.
+    /// The file's size in bytes, excluding the hash at the end.
     package var totalSize: Int64
     /// The storage version; empty for a file from before etcd 3.6.
     package var version: String
@@ -86,8 +86,8 @@ package struct SnapshotStatus: Sendable, Hashable {
 
 /// What `etcdutl snapshot restore --bump-revision` does to a snapshot.
 package enum RevisionBump {
-    /// Returns `snapshot` with a revision that is higher by `amount`, and all earlier ones compacted.
-    /// A client that has seen newer data than the snapshot's must then list again.
+    /// Returns `snapshot` with its revision raised by `amount` and all earlier revisions marked as
+    /// compacted. A client that has seen data newer than the snapshot must then list again.
     ///
     /// - Throws: `.disk` if it is not a whole snapshot, or the revision would overflow.
     package static func apply(_ amount: Int64, to snapshot: [UInt8]) throws(EtcdError) -> [UInt8] {

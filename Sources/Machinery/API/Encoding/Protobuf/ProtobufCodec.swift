@@ -1,17 +1,17 @@
 import Encoding
 
-/// Objects as `application/vnd.kubernetes.protobuf`, driven by the numbers in the schema.
+/// Encodes and decodes `application/vnd.kubernetes.protobuf`, using the field numbers in the schema.
 ///
-/// The bytes `k8s\0` precede a message `Unknown{typeMeta=1, raw=2, contentEncoding=3,
-/// contentType=4}`, whose `raw` is the object without kind and apiVersion; those are in
-/// `TypeMeta{apiVersion=1, kind=2}`. kubectl 1.32 and later creates objects in this form.
+/// The bytes `k8s\0` precede a message `Unknown{typeMeta=1, raw=2, contentEncoding=3, contentType=4}`. `raw` holds the
+/// object without its kind and apiVersion. Those two fields are in `TypeMeta{apiVersion=1, kind=2}`. kubectl 1.32 and
+/// later creates objects in this form.
 ///
 /// Upstream: kubernetes apimachinery/pkg/runtime/serializer/protobuf/protobuf.go
 package enum ProtobufCodec {
     private static let magic: [UInt8] = [0x6B, 0x38, 0x73, 0x00]
 
-    /// The object in `bytes`, its fields in the schema's order; zero values are kept as sent, so
-    /// pass it through `Schema.decode`.
+    /// Decodes the object in `bytes`, with its fields in the schema's order. Zero values are kept as sent, so pass the
+    /// result through `Schema.decode`.
     package static func decode(
         _ bytes: [UInt8], schema: Schema = .shared
     ) throws(ProtobufError) -> Value {
@@ -37,7 +37,7 @@ package enum ProtobufCodec {
         try Envelope(bytes).kind
     }
 
-    /// An object with kind and apiVersion (or of the given kind) in protobuf.
+    /// Encodes an object as protobuf. If `kind` is nil, the object's own `kind` and `apiVersion` select the type.
     package static func encode(
         _ value: Value, as kind: GroupVersionKind? = nil, schema: Schema = .shared
     ) throws(ProtobufError) -> [UInt8] {

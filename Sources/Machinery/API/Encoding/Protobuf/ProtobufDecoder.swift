@@ -1,12 +1,12 @@
 import Encoding
 import Simulation
 
-/// Turns protobuf messages into objects by the numbers of their type's fields.
+/// Decodes protobuf messages into objects, using the field numbers in the schema.
 struct ProtobufDecoder {
     private static let depthMax = 100
     let schema: Schema
 
-    /// The members of a message of this type.
+    /// Decodes a message of type `type`, and returns its members.
     func object(
         _ bytes: ArraySlice<UInt8>, _ type: TypeSchema, depth: Int
     ) throws(ProtobufError) -> Object {
@@ -20,21 +20,21 @@ struct ProtobufDecoder {
                 let object = Object(uniqueMembers: map.members).sorted
                 members.append((type.fields[index].name, .object(object)))
             } else if type.fields[index].isRequired, case .array = type.fields[index].type {
-                // An empty list has no bytes at all.
+                // Protobuf encodes an empty list as no bytes at all.
                 members.append((type.fields[index].name, .array([])))
             }
         }
         return Object(uniqueMembers: members)
     }
 
-    /// What was read so far for each field of a type, by the field's position.
+    /// The values that have been read so far, indexed by each field's position in the type.
     private struct Slots {
         var values: [Value?]
         var maps: [Int: MemberCollector] = [:]
     }
 
-    /// Reads a message with the fields at `positions`, whose paths share the first `level` numbers.
-    /// An embedded message fills fields of the outer type.
+    /// Reads a message that holds the fields at `positions`. Their protobuf paths share the first `level` numbers. The
+    /// contents of an embedded message become fields of the outer type.
     private func read(
         _ bytes: ArraySlice<UInt8>, _ type: TypeSchema, _ positions: ArraySlice<Int>, level: Int,
         into slots: inout Slots, depth: Int
@@ -57,7 +57,7 @@ struct ProtobufDecoder {
         }
     }
 
-    /// Lists and maps come one item at a time; numbers may come packed.
+    /// Adds a payload to a field. Lists and maps arrive one item at a time, and numbers may be packed.
     private func add(
         _ payload: WireReader.Payload, _ field: FieldSchema, at index: Int, to slots: inout Slots,
         depth: Int
@@ -147,7 +147,7 @@ struct ProtobufDecoder {
             guard let type = schema.type(named: typeName) else { throw .illegalValue(name) }
             return .object(try object(bytes, type, depth: depth))
         case .array(let item):
-            // A list as a map's value is a message of its own: `ExtraValue{items=1}`.
+            // A list that is a map's value is wrapped in its own message: `ExtraValue{items=1}`.
             var items: [Value] = []
             var reader = MessageReader(bytes)
             while let (number, payload) = try reader.next() {
@@ -166,7 +166,7 @@ struct ProtobufDecoder {
         let seconds = Int64(bitPattern: parts.number(1))
         let nanoseconds = Int64(bitPattern: parts.number(2))
         if seconds == 0, nanoseconds == 0 { return .null }
-        // The years 1 to 9999, which is all that RFC 3339 can write.
+        // RFC 3339 can represent only the years 1 to 9999.
         guard -62_135_596_800..<253_402_300_800 ~= seconds, 0..<1_000_000_000 ~= nanoseconds
         else { throw .illegalValue("seconds") }
         let time = CivilTime(secondsSinceEpoch: seconds, nanosecond: Int(nanoseconds))

@@ -1,19 +1,19 @@
 import Encoding
 import Simulation
 
-/// Turns objects into protobuf messages by the numbers of their type's fields.
+/// Encodes objects as protobuf messages, using the field numbers in the schema.
 struct ProtobufEncoder {
     let schema: Schema
 
-    /// Adds the fields of an object of this type by their numbers.
+    /// Writes the fields of an object of this type, each with its field number.
     func write(
         _ object: Object, _ type: TypeSchema, into writer: inout WireWriter
     ) throws(ProtobufError) {
         try write(object, type, type.wireOrder[...], level: 0, into: &writer)
     }
 
-    /// Adds the fields at `positions`. Their paths share the first `level` numbers, so they form
-    /// one embedded message.
+    /// Adds the fields at `positions`. The protobuf paths of these fields share the first `level` numbers, so the
+    /// fields form one embedded message.
     private func write(
         _ object: Object, _ type: TypeSchema, _ positions: ArraySlice<Int>, level: Int,
         into writer: inout WireWriter

@@ -6,9 +6,9 @@ package enum ProtobufError: Error, Hashable, CustomStringConvertible {
     case noMagic
     /// The bytes are not a valid protobuf message.
     case wire(WireError)
-    /// Messages nest deeper than any object does.
+    /// Messages are nested more deeply than in any valid object.
     case tooDeep
-    /// The kind has no protobuf form: a custom resource, a Table.
+    /// The kind has no protobuf form. Examples are custom resources and Table.
     case noType(GroupVersionKind)
     /// The named field holds a value that its type does not allow.
     case illegalValue(String)

@@ -1,4 +1,4 @@
-/// The order in which go-yaml sorts keys: runs of digits count as numbers, letters come last.
+/// The order in which go-yaml sorts keys: digit sequences are compared as numbers, and letters come last.
 ///
 /// Upstream: go.yaml.in/yaml/v2 sorter.go keyList.Less
 enum NaturalOrder {
@@ -12,7 +12,7 @@ enum NaturalOrder {
         let isLetterB = b[index].properties.isAlphabetic
         if isLetterA, isLetterB { return a[index] < b[index] }
         if isLetterA || isLetterB { return isLetterB }
-        // A zero after other digits is not a leading zero, as in 101 and 10.
+        // A zero after other digits, as in 101 or 10, is not a leading zero.
         var start: Int64 = 0
         if a[index] == "0" || b[index] == "0" {
             let before = a[..<index].reversed().prefix { isDigit($0) }

@@ -185,7 +185,7 @@ package struct YAMLParser {
         return items
     }
 
-    /// `[a: b]` holds a mapping of one pair.
+    /// Reads one item of a flow sequence. In `[a: b]`, the item is a mapping with one pair.
     private mutating func flowSequenceItem() throws(YAMLError) -> Value {
         guard try scanner.peek().kind == .key else {
             return try node(isBlock: false, allowsIndentless: false)
@@ -267,7 +267,7 @@ package struct YAMLParser {
         return .object(Object(uniqueMembers: members.members))
     }
 
-    /// Only an unquoted `<<` merges.
+    /// Whether the next token is the merge key `<<`. A quoted `<<` is an ordinary key.
     private mutating func isMergeKey() throws(YAMLError) -> Bool {
         try scanner.peek().kind == .scalar("<<", isPlain: true)
     }

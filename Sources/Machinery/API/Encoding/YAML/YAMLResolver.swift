@@ -83,12 +83,12 @@ enum YAMLResolver {
         }
     }
 
-    /// JSON has no infinity, and YAML is read only to become JSON.
+    /// The error for a value that JSON cannot represent, such as infinity. All parsed YAML is converted to JSON.
     private static func unsupported(_ name: String) -> YAMLError {
         YAMLError("json: unsupported value: \(name)")
     }
 
-    /// Whether an unquoted `text` would be read as anything but this string.
+    /// Whether `text` needs quotes, because it would otherwise be parsed as a different value.
     static func needsQuotes(_ text: String) -> Bool {
         if nullWords.contains(text) || trueWords.contains(text) || falseWords.contains(text) {
             return true
@@ -182,7 +182,7 @@ enum YAMLResolver {
         return !rest.isEmpty && rest.utf8.allSatisfy { 0x30...0x39 ~= $0 }
     }
 
-    /// A float, or the integer that its JSON form is read back as.
+    /// Parses a float. Returns an integer if a round trip through JSON would turn the float into one.
     private static func float(_ text: String) -> Value? {
         guard isFloatForm(text) else { return nil }
         var padded = text.hasSuffix(".") ? text + "0" : text

@@ -1,4 +1,4 @@
-/// Which styles can hold a string without changing it.
+/// Determines which YAML scalar styles can represent a string without changing it.
 ///
 /// Upstream: go.yaml.in/yaml/v2 emitterc.go yaml_emitter_analyze_scalar
 struct YAMLScalarAnalysis {

@@ -1,6 +1,6 @@
 import Encoding
 
-/// Puts scalars on lines: chooses their style, quotes, escapes and folds them.
+/// Writes scalars. For each scalar, chooses a style, adds quotes and escapes, and folds long lines.
 ///
 /// Upstream: go.yaml.in/yaml/v2 emitterc.go yaml_emitter_select_scalar_style
 struct YAMLScalarEmitter {
@@ -11,7 +11,7 @@ struct YAMLScalarEmitter {
 
     private(set) var output: [UInt8] = []
     private var column = 0
-    /// Whether a scalar needs a space in front: after a dash or a colon.
+    /// Whether the next scalar needs a leading space, as it does after a dash or a colon.
     private var needsSpace = false
 
     // MARK: Lines
@@ -84,7 +84,7 @@ struct YAMLScalarEmitter {
         return isSimple
     }
 
-    /// Writes a string value whose further lines are indented by `indent`.
+    /// Writes a string value, and indents its continuation lines by `indent`.
     mutating func string(_ text: String, indent: Int) {
         space()
         write(text, indent: indent, isKey: false)
@@ -109,7 +109,7 @@ struct YAMLScalarEmitter {
         }
     }
 
-    /// The inside of a plain or single-quoted scalar, folded at single spaces.
+    /// Writes the content of a plain or single-quoted scalar, and folds its lines at single spaces.
     private mutating func words(_ text: String, indent: Int, folds: Bool, isQuoted: Bool) {
         let scalars = Array(text.unicodeScalars)
         var afterSpace = false
@@ -180,7 +180,7 @@ struct YAMLScalarEmitter {
         }
     }
 
-    /// Writes a `|` block. `-` marks text without a final newline, and `+` text with several.
+    /// Writes a `|` block. The header has `-` if the text has no final newline, and `+` if it has several.
     private mutating func literal(_ text: String, indent: Int) {
         var hints = "|"
         let scalars = Array(text.unicodeScalars)

@@ -1,4 +1,4 @@
-/// How the scanner looks at bytes.
+/// Helpers that inspect and skip the bytes of the input.
 extension YAMLScanner {
     /// The byte `ahead` positions after the current one; 0 past the end.
     subscript(ahead: Int) -> UInt8 {
@@ -12,7 +12,7 @@ extension YAMLScanner {
     func isBreakOrEnd(_ ahead: Int) -> Bool { isBreak(ahead) || isEnd(ahead) }
     func isBlankOrEnd(_ ahead: Int) -> Bool { isBlank(ahead) || isBreakOrEnd(ahead) }
 
-    /// `---` or `...` with nothing attached.
+    /// Whether `---` or `...` comes next, followed by white space or the end of the text.
     func isDocumentMarker(_ character: Unicode.Scalar) -> Bool {
         let byte = UInt8(ascii: character)
         return self[0] == byte && self[1] == byte && self[2] == byte && isBlankOrEnd(3)
@@ -23,7 +23,7 @@ extension YAMLScanner {
         mark.column += 1
     }
 
-    /// Passes one line break, of one byte or two.
+    /// Skips one line break, which is one or two bytes long.
     mutating func skipLine() {
         mark.index += self[0] == 0x0D && self[1] == 0x0A ? 2 : 1
         mark.column = 0

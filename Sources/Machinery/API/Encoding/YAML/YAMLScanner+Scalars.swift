@@ -77,7 +77,7 @@ extension YAMLScanner {
         self[0] == UInt8(ascii: "?") && !isBlankOrEnd(1)
     }
 
-    /// Folds the white space between words or lines. Returns true if it had a line break.
+    /// Folds the white space between words or lines. Returns true if the white space had a line break.
     private mutating func skipPlainSpace(
         into pending: inout [UInt8], indent: Int
     ) throws(YAMLError) -> Bool {

@@ -18,7 +18,7 @@ struct YAMLScanner {
     let bytes: [UInt8]
     var mark = YAMLMark()
     private var tokens: [YAMLToken] = []
-    /// How many tokens were handed out: token numbers count from the start of the text.
+    /// The number of tokens returned so far. Tokens are numbered from the start of the text.
     private var tokensTaken = 0
     private var indent = -1
     private var indents: [Int] = []
@@ -33,7 +33,7 @@ struct YAMLScanner {
         if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { mark.index = 3 }
     }
 
-    /// The column that a block scalar's text must exceed.
+    /// The text of a block scalar must be indented beyond this column.
     var parentIndent: Int { max(indent, 0) }
     var rawIndent: Int { indent }
 
@@ -134,7 +134,7 @@ struct YAMLScanner {
 
     // MARK: Simple keys
 
-    /// A key must end on its line and within 1024 bytes.
+    /// Discards possible keys that are too far back: a key must end on the line where it starts, within 1024 bytes.
     private mutating func dropStaleSimpleKeys() throws(YAMLError) {
         for level in simpleKeys.indices {
             guard let key = simpleKeys[level] else { continue }
@@ -312,7 +312,7 @@ struct YAMLScanner {
         tokens.append(YAMLToken(kind: .scalar(text, isPlain: false), mark: start))
     }
 
-    /// Skips spaces, comments and line breaks; tabs only where no key could begin.
+    /// Skips spaces, comments and line breaks. Skips tabs only where no key could begin.
     private mutating func skipToNextToken() throws(YAMLError) {
         while true {
             while self[0] == 0x20 || (self[0] == 0x09 && (flowLevel > 0 || !isSimpleKeyAllowed)) {

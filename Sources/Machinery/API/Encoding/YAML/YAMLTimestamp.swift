@@ -1,6 +1,7 @@
 /// The dates that go-yaml treats as timestamps, and therefore quotes when they are strings.
 enum YAMLTimestamp {
-    /// `2006-1-2`, or with `T`, `t` or a space and `15:4:5.999`, and a zone or none.
+    /// Whether `text` is a date such as `2006-1-2`. The date may be followed by a space and a time such as
+    /// `15:4:5.999`, or by `T` or `t`, a time and a zone.
     static func matches(_ text: String) -> Bool {
         var reader = DigitReader(bytes: Array(text.utf8))
         guard let year = reader.number(width: 4...4), year >= 0, reader.take("-"),

@@ -1,4 +1,4 @@
-/// A place in a YAML text; lines and columns count from 0, columns in bytes.
+/// A position in a YAML text. Lines and columns start at 0, and columns are measured in bytes.
 struct YAMLMark: Hashable {
     var index = 0
     var line = 0
@@ -14,7 +14,7 @@ struct YAMLToken {
         case documentEnd
         case blockSequenceStart
         case blockMappingStart
-        /// The end of a block collection: indentation fell back.
+        /// The end of a block collection, where the indentation decreases.
         case blockEnd
         case flowSequenceStart
         case flowSequenceEnd
@@ -24,7 +24,7 @@ struct YAMLToken {
         case blockEntry
         /// `,`
         case flowEntry
-        /// `? `, or in front of a simple key.
+        /// An explicit `? `, or the token that is inserted before a simple key.
         case key
         /// `: `
         case value

@@ -1,7 +1,7 @@
 /// Prints a value tree as `kubectl -o yaml` does.
 ///
-/// Members are sorted by go-yaml's natural order, lists have the indentation of their key, strings
-/// are quoted only if a parser would otherwise misread them, and lines fold at 80 columns.
+/// Members are sorted in go-yaml's natural order. A list has the same indentation as its key. Strings are quoted only
+/// if a parser would otherwise misread them. Lines are folded at 80 columns.
 ///
 /// Upstream: go.yaml.in/yaml/v2 encode.go, emitterc.go
 package struct YAMLWriter {
@@ -40,7 +40,7 @@ package struct YAMLWriter {
         }
     }
 
-    /// Members at `indent`; the first stays on the line of a list item's dash.
+    /// Writes the members at `indent`. In a list item, the first member stays on the line of the dash.
     private mutating func write(_ object: Object, indent: Int, place: Place) {
         let column = place == .root ? indent : indent + 2
         let members =

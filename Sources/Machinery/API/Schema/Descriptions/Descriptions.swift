@@ -1,4 +1,4 @@
-/// The descriptions that `kubectl explain` prints: one sentence of our own per type or field.
+/// The descriptions that `kubectl explain` prints: one sentence, written for Kubarium, per type or field.
 ///
 /// A field gets the first of these that exists:
 ///
@@ -30,7 +30,7 @@ package struct Descriptions: Sendable {
         self.sentences = sentences
     }
 
-    /// What the type is: `core/v1.Pod`.
+    /// The description of a type such as `core/v1.Pod`.
     package func sentence(for type: TypeSchema) -> String {
         if let own = sentences[type.name] { return own }
         let name = Self.shortName(type.name)
@@ -40,7 +40,7 @@ package struct Descriptions: Sendable {
         return Self.sentence(of: name) + "."
     }
 
-    /// What the field is for.
+    /// The description of a field of `type`.
     package func sentence(for field: FieldSchema, of type: TypeSchema) -> String {
         if let own = sentences["\(type.name) \(field.name)"] { return own }
         if let general = sentences["* \(field.name)"] { return general }
@@ -53,7 +53,7 @@ package struct Descriptions: Sendable {
         type.split(separator: ".").last.map(String.init) ?? type
     }
 
-    /// `nodePublishSecretRef` as "Node publish secret ref".
+    /// Converts a field name to words: `nodePublishSecretRef` becomes "Node publish secret ref".
     private static func sentence(of name: String) -> String {
         var words: [String] = []
         var previous: Character = "A"

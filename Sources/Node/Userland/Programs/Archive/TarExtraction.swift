@@ -144,7 +144,7 @@ struct TarExtraction {
         if !options.touches { try files.setModified(path, member.modified) }
     }
 
-    /// Makes a directory that the archive does not list, and its parents.
+    /// Creates a directory and its parents when the archive has no entry for that directory.
     private func makeMissingDirectory(_ path: String) throws(FileError) {
         guard path != "/", !call.files.exists(path) else { return }
         try makeMissingDirectory(Path.parent(path))
@@ -160,7 +160,7 @@ struct TarExtraction {
         return keepsAll || options.keepsModes ? member.mode : member.mode & ~Self.mask
     }
 
-    /// Sets a file's owner. Root restores the archive's owner; other users own the file themselves.
+    /// Sets a file's owner: the owner in the archive if root runs tar, and otherwise the current user.
     private func own(_ path: String, _ member: TarArchive.Member) throws(FileError) {
         let process = call.process
         guard isRoot, options.keepsOwners else { return try call.process.own(path) }
@@ -169,7 +169,7 @@ struct TarExtraction {
         if user != 0 || group != 0 { try call.files.setOwner(path, user: user, group: group) }
     }
 
-    /// Sets the times and modes of the directories, innermost first. This comes last because a mode may forbid writing.
+    /// Sets the directories' times and modes, innermost first. Call this last, because a mode may forbid writing.
     private func finish(_ directories: [TarArchive.Member]) {
         for member in directories.reversed() where !options.toOutput {
             let parts = member.name.split(separator: "/").dropFirst(options.stripped)

@@ -3,11 +3,11 @@ struct TarOptions: Sendable {
     enum Mode: Sendable { case create, extract, list }
 
     var mode: Mode
-    /// `-` is standard input or output.
+    /// The archive's path; `-` means standard input or output.
     var file = "-"
     var directory: String?
     var isGzip = false
-    /// `bzip2`, `xz`: programs that this machine does not have.
+    /// The requested compressor if this machine lacks it, such as `bzip2` or `xz`.
     var foreignCompressor: String?
     var isVerbose = false
     var toOutput = false

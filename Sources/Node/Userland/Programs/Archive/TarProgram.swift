@@ -17,7 +17,7 @@ struct TarProgram: Applet {
         static let notRecoverable = "tar: Error is not recoverable: exiting now\n"
     }
 
-    /// The last message that tar prints if an earlier error did not stop it.
+    /// The message that tar prints at the end if it has continued after an error.
     static let delayedFailure = "tar: Exiting with failure status due to previous errors\n"
 
     func main(_ call: Call) async throws -> Int32 {
@@ -44,8 +44,8 @@ struct TarProgram: Applet {
         }
     }
 
-    /// Checks that `-C` names a directory. File operands are relative to it (`tarPath`), but the
-    /// archive's path is not.
+    /// Checks that `-C` names a directory. File operands are relative to that directory (`tarPath`), but the path of
+    /// the archive itself is not.
     private func check(_ directory: String, _ call: Call) throws {
         let path = call.process.resolve(directory)
         do throws(FileError) {

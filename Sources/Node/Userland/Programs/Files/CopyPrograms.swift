@@ -117,7 +117,7 @@ struct CopyProgram: Applet {
                 () throws(FileError) in
                 guard isNew else { return }
                 try call.process.checkWriteDirectory(of: to)
-                // The user needs permission to enter the directory and to create files in it.
+                // Add the owner's permissions, because the user must enter the directory and create files in it.
                 try call.files.makeDirectory(to, mode: mode | 0o700)
                 try call.process.own(to)
             }

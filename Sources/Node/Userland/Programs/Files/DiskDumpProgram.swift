@@ -14,9 +14,9 @@ struct DiskDumpProgram: Applet {
         var output: String?
         var blockSize = 512
         var count = Int.max
-        /// Unit: blocks.
+        /// The number of input blocks to skip.
         var skip = 0
-        /// Unit: blocks.
+        /// The number of output blocks to skip.
         var seek = 0
         var truncates = true
         var isQuiet = false
@@ -126,7 +126,7 @@ struct DiskDumpProgram: Applet {
         return 0
     }
 
-    /// Opens the output. Also returns the old bytes from the start offset on, if they are kept.
+    /// Opens the output. Unless truncating, also returns the existing bytes after the seek offset.
     private func open(_ settings: Settings, _ call: Call) throws -> (any ByteSink, [UInt8]) {
         guard let name = settings.output else { return (call.process.output, []) }
         let old = (try? call.process.readFile(name)) ?? []

@@ -3,7 +3,7 @@ import Simulation
 
 /// File modes in their two notations.
 enum FileMode {
-    /// `-rw-r--r--`.
+    /// Formats the file's type and mode, as in `-rw-r--r--`.
     static func shown(_ status: FileStatus) -> String {
         var text: String
         switch status.kind {
@@ -24,8 +24,8 @@ enum FileMode {
         return text
     }
 
-    /// Applies `755`, `u+x`, `go-w`, `g=u` or `a=r` to a mode; nil if `word` is invalid. A clause
-    /// without `u`, `g`, `o` or `a` skips the bits in `mask`.
+    /// Applies `755`, `u+x`, `go-w`, `g=u` or `a=r` to a mode; nil if `word` is invalid. If a clause names none of `u`,
+    /// `g`, `o` and `a`, it skips the bits in `mask`.
     static func apply(_ word: String, to mode: UInt16, isDirectory: Bool, mask: UInt16 = 0)
         -> UInt16?
     {
@@ -74,10 +74,10 @@ extension FileStatus {
 }
 
 extension Process {
-    /// The name of a user number, as `/etc/passwd` gives it.
+    /// The user name for a user ID, from `/etc/passwd`.
     func userName(_ id: Int) -> String { name(of: id, in: "/etc/passwd") }
 
-    /// The name of a group number, as `/etc/group` gives it.
+    /// The group name for a group ID, from `/etc/group`.
     func groupName(_ id: Int) -> String { name(of: id, in: "/etc/group") }
 
     private func name(of id: Int, in path: String) -> String {
@@ -91,10 +91,10 @@ extension Process {
         return id == own.0 && !own.1.isEmpty ? own.1 : String(id)
     }
 
-    /// The number of a user given by name or number.
+    /// Resolves a user name or number to a user ID.
     func userID(_ word: String) -> Int? { id(of: word, in: "/etc/passwd") }
 
-    /// The number of a group given by name or number.
+    /// Resolves a group name or number to a group ID.
     func groupID(_ word: String) -> Int? { id(of: word, in: "/etc/group") }
 
     private func id(of word: String, in path: String) -> Int? {

@@ -84,7 +84,7 @@ enum FilePrograms {
         let isForced = options.last(of: "f", "i") == "f"
         let asks = options.last(of: "f", "i") == "i"
         if !isForced { try options.expectOperands(1...) }
-        /// Removes a directory's entries one by one only when prompting or with `-v`.
+        /// Removes `name`. A directory's entries are removed one by one only when prompting or with `-v`.
         func remove(_ name: String, depth: Int) async throws {
             let path = call.process.resolve(name)
             let complaint = "\(call.cannot) remove '\(name)'"
@@ -196,7 +196,7 @@ enum FilePrograms {
     }
 
     private static func chmod(_ call: Call) async throws -> Int32 {
-        // A mode such as -w looks like an option.
+        // Prefix a mode such as `-w` with a space, so that it is not parsed as an option.
         var options = try Options(
             call.arguments.map { $0.wholeMatch(of: /-[rwxXst]+/) == nil ? $0 : " " + $0 },
             table: "R,recursive f,silent,quiet")

@@ -2,7 +2,7 @@ import Encoding
 import Machine
 import Simulation
 
-/// `ls`. GNU's columns are as wide as their contents; BusyBox's are fixed:
+/// `ls`. GNU `ls` fits each column to its contents. BusyBox uses fixed widths:
 ///
 /// ```
 /// total 24
@@ -116,7 +116,7 @@ struct LsProgram: Applet {
 
         private func sorted(_ items: [Item]) -> [Item] {
             var result = items.sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
-            // The position breaks ties, so that equal items stay sorted by name.
+            // The sort is stable, so equal items stay sorted by name.
             switch options.last(of: "S", "t", "v", "X") {
             case "S": result = stably(result) { $0.status.size > $1.status.size }
             case "t": result = stably(result) { $0.status.modified > $1.status.modified }
@@ -244,7 +244,7 @@ struct LsProgram: Applet {
     }
 }
 
-/// Times in listings: the hour for recent files, the year for others.
+/// Formats times in listings. Recent files show the time of day, and other files show the year.
 enum ListTime {
     static func render(
         _ instant: SimulatedInstant, now: SimulatedInstant, secondsFromUTC: Int
@@ -256,9 +256,9 @@ enum ListTime {
     }
 }
 
-/// Names in columns, filled downwards.
+/// Lays out names in columns, filling each column from top to bottom.
 enum Columns {
-    /// Uses as many columns as fit, two spaces apart. In BusyBox, each is as wide as the longest name.
+    /// Uses as many columns as fit, two spaces apart. In BusyBox, every column is as wide as the longest name.
     static func layOut(_ names: [String], width: Int, areEqual: Bool) -> [String] {
         guard let longest = names.map(\.count).max() else { return [] }
         for count in (1...max(1, min(names.count, width / (areEqual ? longest + 2 : 3)))).reversed()

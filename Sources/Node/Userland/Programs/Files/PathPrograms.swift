@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// `basename`, `dirname`, `readlink`, `realpath`, `stat`, `du`, `df`, `mount`: about names and sizes.
+/// `basename`, `dirname`, `readlink`, `realpath`, `stat`, `du`, `df`, `mount`: programs for paths and sizes.
 enum PathPrograms {
     static let all: [(String, any Program)] = [
         ("basename", SmallProgram("FILE [SUFFIX]", basename)),
@@ -103,7 +103,7 @@ enum PathPrograms {
         return found.count == options.operands.count ? 0 : 1
     }
 
-    /// The path with all links resolved. Its directory must exist; with `-e` the whole path, with `-m` no part of it.
+    /// Resolves all links in a path. Its parent must exist. With `-e`, the whole path must exist; `-m` checks nothing.
     private static func resolved(_ name: String, _ call: Call, _ options: Options) -> String? {
         canonical(call.process, name).flatMap {
             options.has("m") || call.files.exists(options.has("e") ? $0 : Path.parent($0))

@@ -2,7 +2,7 @@ package import API
 import Encoding
 import PodNetwork
 
-/// Calls a driver of the Container Storage Interface, for its sidecars and the kubelet.
+/// The client through which the kubelet and a driver's sidecars call a Container Storage Interface (CSI) driver.
 ///
 /// Differs: CSI calls are JSON over HTTP on a loopback port, not gRPC on a Unix socket.
 package struct CSIClient: Sendable {

@@ -21,13 +21,13 @@ struct DigProgram: Applet {
         ]
 
         private static let switches = parts.union(["short", "search", "showsearch", "tcp"])
-        /// Flags that are accepted because they describe the default behavior of this `dig`.
+        /// These flags are accepted because they describe the default behavior of this `dig`.
         private static let defaults = ["+recurse", "+noedns", "+nocookie", "+nodnssec", "+notrace"]
 
         var names: [String] = []
         var type = DNSType.a
         var server: String?
-        /// The `+` flags that are set and not cancelled by `+no...`.
+        /// The `+` flags that are in effect. A `+no...` flag cancels its counterpart.
         var flags = parts
         var limit = NameResolver.limit
         var tries = NameResolver.tries
@@ -196,7 +196,7 @@ struct DigProgram: Applet {
         row(["\(record.name).", "\(record.timeToLive)", "IN", name(record.type), data(record)])
     }
 
-    /// Aligns the cells with tabs at columns 0, 24, 32, 40 and 48. One space follows a cell that is too long.
+    /// Aligns the cells with tabs at columns 0, 24, 32, 40 and 48. An overlong cell is followed by one space.
     private static func row(_ cells: [String]) -> String {
         var line = cells[0]
         var column = cells[0].count

@@ -3,7 +3,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `getent hosts [KEY]...`: what the C library finds for each name or address. Source: the getent of glibc 2.36.
+/// `getent hosts [KEY]...`: looks up each name or address as the C library does. Source: getent in glibc 2.36.
 enum GetentProgram {
     /// The exit code is 2 if one of the keys is not found.
     static let run: @Sendable (Call) async throws -> Int32 = { call in

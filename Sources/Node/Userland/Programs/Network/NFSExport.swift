@@ -22,8 +22,8 @@ package struct NFSExport: Sendable {
 
     /// Mounts `server:path` at `target` of `files`, through the network of `client`.
     ///
-    /// With `needsServer: false`, the files stay usable while the server cannot be reached, as those of a disk do.
-    /// `isSoft` is the mount option `soft`.
+    /// With `needsServer: false`, the files stay usable while the server is unreachable, like files on a disk. `isSoft`
+    /// is the mount option `soft`.
     package static func mount(
         _ server: String, _ path: String, at target: String, of files: FileSystem,
         isReadOnly: Bool = false, isSoft: Bool = false, needsServer: Bool = true, client: WebClient

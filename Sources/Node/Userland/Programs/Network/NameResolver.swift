@@ -19,7 +19,7 @@ struct NameResolver {
 
     /// How long the C library waits for an answer.
     static let limit = Duration.seconds(5)
-    /// How often the C library asks each server.
+    /// How many times the C library asks each server.
     static let tries = 2
 
     let process: Process
@@ -48,7 +48,7 @@ struct NameResolver {
         line.split { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }.map { text($0) }
     }
 
-    /// Asks `server` instead of those of `/etc/resolv.conf`.
+    /// Uses `server` instead of the name servers in `/etc/resolv.conf`.
     mutating func use(_ server: IPv4Address) { servers = [server] }
 
     /// The first address of a name. An IPv4 address is returned as it is, without reading any file.
@@ -59,7 +59,7 @@ struct NameResolver {
         return entry.address
     }
 
-    /// All addresses of a name; none if it does not exist.
+    /// All addresses of a name; empty if the name does not exist.
     func entries(of name: String) async throws(Failure) -> [Entry] {
         if let entry = hosts.first(where: { $0.names.contains(name) }) { return [entry] }
         if name == "localhost" { return [(.loopback, [name])] }
@@ -78,19 +78,19 @@ struct NameResolver {
         return []
     }
 
-    /// Looks up the name of an address in DNS (its PTR record).
+    /// Performs a reverse lookup: asks DNS for the address's PTR record.
     func pointer(of address: IPv4Address) async throws(Failure) -> String? {
         let records = try await ask(Self.reverseName(of: address.description), .ptr).answers
         for case .ptr(let target) in records.map(\.data) { return target.description }
         return nil
     }
 
-    /// `4.3.2.1.in-addr.arpa` for `1.2.3.4`.
+    /// The name for a reverse lookup: `1.2.3.4` becomes `4.3.2.1.in-addr.arpa`.
     static func reverseName(of address: String) -> String {
         address.split(separator: ".").reversed().joined(separator: ".") + ".in-addr.arpa"
     }
 
-    /// The full name of an address in `/etc/hosts`.
+    /// The full name that `/etc/hosts` gives for `address`.
     func name(of address: IPv4Address) -> String? {
         hosts.first { $0.address == address }?.names.first
     }
@@ -143,7 +143,7 @@ struct NameResolver {
         TypedWork.note(.lookup(name: name, address: address?.description, outcome))
     }
 
-    /// Over TCP, each message is prefixed with its length. Source: RFC 1035 §4.2.2.
+    /// Sends a query over TCP, where each message is prefixed with its length. Source: RFC 1035 §4.2.2.
     private func askByStream(
         _ query: [UInt8], of remote: Endpoint
     ) async throws(SocketError) -> [UInt8] {

@@ -9,7 +9,7 @@ import Simulation
 package struct NetworkText {
     private let namespace: NetworkNamespace
 
-    /// The texts for `namespace`.
+    /// Creates a formatter for `namespace`.
     package init(_ namespace: NetworkNamespace) { self.namespace = namespace }
 
     /// Prints `lines`. Arguments other than `-a` and `-n` are ignored and noted as a gap.
@@ -22,7 +22,7 @@ package struct NetworkText {
         return 0
     }
 
-    /// `ip link` or `ip addr` for `lo`.
+    /// The output of `ip link` or `ip addr` for `lo`.
     func loopback(withAddresses: Bool, isBrief: Bool) -> [String] {
         let zeros = "00:00:00:00:00:00"
         if isBrief {
@@ -39,7 +39,7 @@ package struct NetworkText {
             + (withAddresses ? ["    inet 127.0.0.1/8 scope host lo", Self.lifetime] : [])
     }
 
-    /// `ip link` or `ip addr` for one interface.
+    /// The output of `ip link` or `ip addr` for one interface.
     func lines(_ link: Link, withAddresses: Bool, isBrief: Bool) -> [String] {
         let state = link.isUp ? "UP" : "DOWN"
         if isBrief {
@@ -62,7 +62,7 @@ package struct NetworkText {
             }
     }
 
-    /// `bridge link`
+    /// The output of `bridge link`.
     package var bridgePorts: [String] {
         namespace.links.compactMap { link in
             link.master.map {

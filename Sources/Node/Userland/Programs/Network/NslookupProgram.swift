@@ -3,7 +3,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `nslookup`: BusyBox's layout, real DNS messages.
+/// `nslookup`: sends real DNS messages, and prints the answers in BusyBox's layout.
 ///
 /// For a name without a dot, BusyBox queries all search domains, and fails if any query fails.
 /// BIND's `nslookup`, and BusyBox up to 1.28, stop at the first name that exists.
@@ -49,7 +49,7 @@ struct NslookupProgram: Applet {
         guard let server = resolver.servers.first else { throw AppletFailure("no name servers") }
         let answers: [(name: String, message: DNSMessage)]
         do throws(NameResolver.Failure) {
-            // BIND's nslookup comes in one package with dig.
+            // BIND's nslookup is in the same package as dig, so the presence of dig identifies it.
             let isBIND = call.files.exists("/usr/bin/dig")
             if let address = IPv4Address(host) {
                 answers = try await ask(
@@ -104,7 +104,7 @@ struct NslookupProgram: Applet {
         return answers
     }
 
-    /// The answers for the first candidate that exists, or else for `host` as it was typed.
+    /// Tries each candidate name until one has answers. If none has any, returns the responses for `host` as typed.
     private func askInTurn(
         _ host: String, _ types: [DNSType], _ resolver: NameResolver
     ) async throws(NameResolver.Failure) -> [(name: String, message: DNSMessage)] {
@@ -127,7 +127,7 @@ struct NslookupProgram: Applet {
         try await call.print(answer.answers.compactMap(Self.shown) + [""])
     }
 
-    /// One record as a line or two; nil for a type that is not shown.
+    /// Formats a record as one or two lines; nil for a record type that is not shown.
     private static func shown(_ record: DNSRecord) -> String? {
         let name = record.name.description
         switch record.data {

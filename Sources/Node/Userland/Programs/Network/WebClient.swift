@@ -11,7 +11,7 @@ package struct WebClient: Sendable {
     let process: Process
     /// How long a whole exchange may take.
     var limit: Duration
-    /// The authorities (DER) that a server's certificate is verified against; nil accepts any.
+    /// The DER certificates of the trusted CAs; nil accepts any server certificate.
     package var authorities: [[UInt8]]?
 
     /// A client with the files and the network of `process`.
@@ -50,7 +50,7 @@ package struct WebClient: Sendable {
 
     /// Sends one request.
     ///
-    /// - Throws: As `get` does.
+    /// - Throws: The same errors as `get`.
     package func send(_ method: String, _ url: String, headers: HTTPHeaders, body: [UInt8] = [])
         async throws -> HTTPResponse
     {

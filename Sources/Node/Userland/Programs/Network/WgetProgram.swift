@@ -5,7 +5,7 @@ import Simulation
 
 /// `wget`, as in BusyBox.
 ///
-/// It does not verify certificates; like BusyBox's, it prints a note and continues.
+/// Like BusyBox's `wget`, it does not verify certificates, but prints a note and continues.
 struct WgetProgram: Applet {
     static let usage = "[-cqS] [--spider] [-O FILE] [--header STR] [-T SEC] URL..."
 

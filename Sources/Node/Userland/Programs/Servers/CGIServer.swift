@@ -6,8 +6,8 @@ import Simulation
 
 /// `cgi-server SCRIPT PORT...`: runs a shell script for each request and answers with its output.
 ///
-/// The script gets CGI's variables, `FORM_name` for each field, `REQUEST_COUNT` and `UPTIME`. A first line
-/// `Status: 503` sets the status; a script that fails gives 500. Ports that end in 443 speak TLS.
+/// The script gets the CGI variables, a `FORM_name` for each field, `REQUEST_COUNT` and `UPTIME`. A first output line
+/// such as `Status: 503` sets the status. If the script fails, the status is 500. Ports that end in 443 use TLS.
 struct CGIServer: Applet {
     static let usage = "SCRIPT PORT..."
 

@@ -12,7 +12,7 @@ struct FileServerProgram: Applet {
     /// Whether this is the daemon process that the original command started.
     var isInBackground = false
 
-    /// The images of Python set this variable, because their `http.server` lists a directory without an index.
+    /// Python's images set this variable, because `http.server` shows a listing for a directory without an index file.
     private static let listingVariable = "HTTPD_LISTS"
 
     /// Where BusyBox's, Apache's and Caddy's servers look for their configuration. No image has these files.

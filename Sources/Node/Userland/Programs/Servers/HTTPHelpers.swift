@@ -3,7 +3,7 @@ import Encoding
 package import PodNetwork
 
 extension HTTPResponse {
-    /// A text response; like Go's server, it detects HTML from the first bytes.
+    /// Creates a text response. Like Go's server, it detects HTML by looking at the first bytes.
     package static func text(_ text: String, status: Int = 200) -> HTTPResponse {
         let start = text.prefix(14).lowercased()
         let isHTML = ["<a ", "<a>", "<!doctype html", "<html", "<pre", "<p>", "<h1"].contains {
@@ -36,7 +36,7 @@ extension HTTPResponse {
     }
 }
 
-/// The fields of a query, and of a form that was posted: `a=1&b=two%20words`.
+/// The fields from a request's query string and posted form: `a=1&b=two%20words`.
 package struct FormFields: Sendable {
     private(set) var values: [String: String] = [:]
 

@@ -49,12 +49,12 @@ extension Process {
 package struct StartFailure: Error, CustomStringConvertible {
     package let description: String
 
-    /// A failure with this text.
+    /// Creates a failure with the message `description`.
     package init(_ description: String) { self.description = description }
 }
 
 extension Process {
-    /// Whether this is the oldest process of its container. With a shared process namespace, its PID is not 1.
+    /// Whether this process is the oldest in its container. In a shared process namespace, the oldest is not PID 1.
     var isFirstOfContainer: Bool {
         let table = machine.processes
         return machine.isContainer

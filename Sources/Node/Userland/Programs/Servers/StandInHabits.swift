@@ -2,7 +2,7 @@ import Encoding
 package import Machine
 import Simulation
 
-/// How a `StandInServer` starts and stops. It reads them from variables, so an image or a pod can set them.
+/// How a `StandInServer` starts and stops. The settings come from variables, so an image or a pod can set them.
 package struct StandInHabits: Hashable, Sendable {
     /// What a server does on SIGTERM.
     package enum Ending: String, Sendable, CaseIterable {
@@ -10,7 +10,7 @@ package struct StandInHabits: Hashable, Sendable {
         case finish
         /// The server exits at once, which aborts the open requests.
         case exit
-        /// The server runs until it is killed, as process 1 does without a handler.
+        /// The server runs until it is killed, like a PID 1 without a signal handler.
         case ignore
     }
 

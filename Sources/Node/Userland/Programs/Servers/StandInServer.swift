@@ -16,7 +16,7 @@ package struct StandInServer: Program {
         package var ports: [Int] = []
         /// The ports in `ports` that use TLS.
         package var securePorts: [Int] = []
-        /// True for an init container or a Job: it exits with 0 when a server would begin to listen.
+        /// Whether to exit with 0 instead of starting to listen. This is true for an init container or a Job.
         package var runsToEnd = false
 
         package init() {}
@@ -37,7 +37,7 @@ package struct StandInServer: Program {
         hasStarted = Confined(simulation, false)
     }
 
-    /// The result of a probe that would run a command of the application.
+    /// Whether the server has started. Exec probes use this value, because the application's own command cannot run.
     package var isUp: Bool { hasStarted.value }
 
     package func run(_ process: Process) async -> Int32 {

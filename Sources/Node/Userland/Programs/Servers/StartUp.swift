@@ -3,9 +3,9 @@ import Encoding
 package import Machine
 import Simulation
 
-/// The steps that an image's real server takes at startup, and its errors if a step is denied.
+/// The steps that an image's real server takes at startup, and the errors that the server prints if a step is denied.
 ///
-/// The steps are data in the image, so they also apply to images that are built on it. `StartUpStep` lists them.
+/// The steps are stored in the image, so they also apply to images derived from it. `StartUpStep` lists them.
 ///
 /// ```yaml
 /// cache: {mkdir: /var/cache/nginx/client_temp, says: 'mkdir() "{path}" failed ({errno}: {error})'}
@@ -14,7 +14,7 @@ package struct StartUp {
     /// The image's directory with one file of steps for each server program.
     package static let directory = "/usr/lib/start-up"
 
-    /// How the steps have ended.
+    /// The result of running the steps.
     enum Outcome: Equatable {
         case serves
         /// The process keeps running, but answers no request.
@@ -61,7 +61,7 @@ package struct StartUp {
             .filter { (hasEntryPoint || !$0.isOfEntryPoint) && $0.applies(to: process) }
     }
 
-    /// Runs the steps until a required step is denied, and logs each denial. The step `listen` calls `listen`.
+    /// Runs the steps until a required step is denied, and logs each denial. The `listen` step calls `listen()`.
     mutating func run(listen: () throws -> Void) async rethrows -> Outcome {
         for step in steps {
             if step.action == .listen { try listen() }
@@ -123,7 +123,7 @@ package struct StartUp {
         }
     }
 
-    /// The user `name`, if the process runs as root and `name` is another user; otherwise nil.
+    /// Looks up the user `name` if the process runs as root and `name` is another user. Otherwise returns nil.
     private func otherUser(_ name: String) -> SimulatedMachine.User? {
         guard credentials.user.id == 0 else { return nil }
         let name = value(of: name)
@@ -204,7 +204,7 @@ private struct ServerWithStartUp: Program {
 }
 
 extension ProgramCatalog {
-    /// Wraps the servers in `ServerWithStartUp`. nginx runs its steps itself, after reading its configuration.
+    /// Wraps servers in `ServerWithStartUp`. nginx is not wrapped: it runs its steps after reading its configuration.
     package mutating func addStartUpSteps() {
         for name in [
             "apache", "cgi-server", "elasticsearch", "grafana", "httpd", "mongod", "mysqld",

@@ -13,12 +13,12 @@ import Machine
 /// | `setgid: USER`, `setuid: USER` | as root, changes the group or the user for the later steps |
 /// | `exec: CAPABILITY` | runs a file that has this capability, which must not be dropped |
 /// | `listen: ''` | nginx binds its ports here |
-/// | `entrypoint: true` | only the image's entry point does this, so a pod with its own `command` does not |
+/// | `entrypoint: true` | the step belongs to the image's entry point, so a pod with its own `command` skips it |
 /// | `with: CAPABILITIES`, `unless: VARIABLE` | the step is skipped if the container lacks one of these capabilities, or if the variable is not empty |
-/// | `says` | the message of a refusal, with the fields of `date` and those of `StartUp.message` |
+/// | `says` | the message for a denied step; it may use the fields of `date` and of `StartUp.message` |
 /// | `then` | what follows a refusal: an exit code (1), `hangs`, `continues` with the later steps, or `serves` without them |
 ///
-/// An operand may begin with `${NAME:-DEFAULT}`: the server's setting, flag or variable of that name.
+/// An operand may begin with `${NAME:-DEFAULT}`, which expands to the server's setting, flag or variable `NAME`.
 struct StartUpStep: Equatable {
     enum Action: String, CaseIterable {
         case mkdir, write, pid, chmod, chown, setgid, setuid, exec, listen

@@ -45,7 +45,7 @@ struct AccountProgram: Applet {
         }.filter { $0.count > 2 }
     }
 
-    /// Appends a row, and returns its ID: `id`, or the first free one from 1000.
+    /// Appends a row and returns its ID, which is `id` or else the first free ID starting at 1000.
     @discardableResult
     private func add(_ name: String, id: String?, to path: String, _ call: Call, rest: String)
         throws -> Int

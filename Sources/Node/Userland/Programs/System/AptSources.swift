@@ -2,12 +2,12 @@ import Encoding
 package import Machine
 import Simulation
 
-/// The repositories of Kubernetes' packages that a host knows: one for each minor version.
+/// The Kubernetes package repositories that are configured on a host. Each minor version has its own repository.
 ///
 /// ```
 ///   /etc/apt/sources.list.d/*.list ──apt-get update──▶ /var/lib/apt/lists ──▶ what can be installed
 /// ```
-/// A host without that folder needs no repository, and has the packages of the newest minor
+/// A host without the folder `/var/lib/apt/lists` needs no repository, and has the packages of the newest minor
 /// version.
 package struct AptSources {
     /// The signing key as the repository serves it (`Release.key`), and after `gpg --dearmor`.
@@ -23,7 +23,7 @@ package struct AptSources {
 
     package init(_ files: FileSystem) { self.files = files }
 
-    /// The minor versions, such as `1.36`, that the last update has found; nil if the host needs no repository.
+    /// The minor versions, such as `1.36`, that the last update found; nil if the host needs no repository.
     var minors: [String]? {
         (try? files.list(Self.lists))?.filter { $0.hasPrefix(Self.listPrefix) }.map {
             String($0.dropFirst(Self.listPrefix.count))
@@ -42,7 +42,7 @@ package struct AptSources {
 
     private func list(of minor: String) -> String { "\(Self.lists)/\(Self.listPrefix)\(minor)" }
 
-    /// `apt-get update`. `known` are the minor versions that exist. Returns the exit code.
+    /// Runs `apt-get update`, and returns its exit code. `known` lists the minor versions that exist.
     func update(known: [String], _ call: Call) async throws -> Int32 {
         for minor in minors ?? [] { try? files.remove(list(of: minor)) }
         try await call.print("Hit:1 http://archive.ubuntu.com/ubuntu noble InRelease")
@@ -78,7 +78,7 @@ package struct AptSources {
             ? 0 : try await call.fail(problems.joined(separator: "\n"), status: 100)
     }
 
-    /// The `deb` lines, each with the files in which apt looks for its key.
+    /// The `deb` lines, each with the keyring files that apt searches for the repository's key.
     private var sources: [(url: String, keyrings: [String])] {
         func paths(in directory: String) -> [String] {
             ((try? files.list(directory)) ?? []).map { "\(directory)/\($0)" }
@@ -95,13 +95,13 @@ package struct AptSources {
         }
     }
 
-    /// apt reads the armored form only from a file that ends in `.asc`.
+    /// Whether apt can read a key from `path`. An armored key works only if the file name ends in `.asc`.
     private func isKey(_ path: String) -> Bool {
         files.text(path) == (path.hasSuffix(".asc") ? Self.key.armored : Self.key.binary)
     }
 }
 
-/// `gpg --dearmor`, which is all that an installation guide needs of gpg.
+/// `gpg --dearmor`, the only gpg command that installation guides need.
 package struct DearmorProgram: Applet {
     package static let usage = "--dearmor [-o FILE] [FILE]"
 

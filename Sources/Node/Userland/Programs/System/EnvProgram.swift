@@ -60,7 +60,7 @@ struct PrintenvProgram: Applet {
 }
 
 extension Environment {
-    /// `NAME=VALUE` for each variable. Also records that the current program has read them.
+    /// `NAME=VALUE` for each variable. Also records that the current program has read the variables.
     fileprivate func listing() -> [String] {
         map { name, value in
             TypedWork.noteRead(.variable(name: name, value: value))

@@ -2,14 +2,14 @@ import Encoding
 package import Machine
 import Simulation
 
-/// The swap, the modules and the settings of a host's kernel, which are files below `/proc`.
+/// A host kernel's swap, modules and settings, all stored as files below `/proc`.
 ///
-/// A bare machine gets them at each boot from its files in `/etc`. A prepared machine has no such files: it
-/// has no swap, and always has the modules and settings that Kubernetes needs.
+/// A bare machine loads this state from `/etc` at each boot. A prepared machine has no such files in `/etc`: it has no
+/// swap, and always has the modules and settings that Kubernetes needs.
 package struct HostKernel: Sendable {
     package static let forwarding = "net.ipv4.ip_forward"
     package static let bridgeFilter = "net.bridge.bridge-nf-call-iptables"
-    /// The one swap area of a bare machine. Unit: of `size`: bytes.
+    /// The only swap area of a bare machine. `size` is in bytes.
     package static let swapArea = (path: "/swap.img", size: 2 << 30)
 
     static let knownModules = [
@@ -101,7 +101,7 @@ package struct HostKernel: Sendable {
 
     // MARK: - Swap
 
-    /// The content of `/proc/swaps` while swap is on.
+    /// The content of `/proc/swaps`; nil if swap is off.
     package var swap: String? {
         files.text(Self.swapList).flatMap { $0.hasPart(Self.swapArea.path) ? $0 : nil }
     }

@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// `sudo`, `man`, `tput` and others that people type on hosts by habit. Images do not have them.
+/// `sudo`, `man`, `tput` and other commands that people habitually type on hosts. Images do not have them.
 enum HostPrograms {
     static let all: [(String, any Program)] = [
         ("sudo", SmallProgram("[-EHin] [-u root] [VAR=value]... COMMAND", sudo)),

@@ -71,8 +71,8 @@ struct IDProgram: Applet {
         return 0
     }
 
-    /// `nnp`: prints its effective UID. It is setuid root (mode 4755), which has no effect if the
-    /// container may not gain privileges.
+    /// `nnp`: prints its effective UID. The file is setuid root (mode 4755), but setuid has no effect if the container
+    /// is not allowed to gain privileges.
     static let effectiveUser: @Sendable (Call) async throws -> Int32 = { call in
         let machine = call.process.machine
         let path = call.process.resolve(call.process.arguments.first ?? "")

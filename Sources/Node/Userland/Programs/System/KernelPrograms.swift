@@ -2,7 +2,7 @@ import Encoding
 import Machine
 import Simulation
 
-/// `sysctl`, `modprobe`, `swapoff` and other programs that guides use to prepare a node.
+/// `sysctl`, `modprobe`, `swapoff` and other programs that installation guides use to prepare a node.
 ///
 /// Differs: except on bare machines, a host's kernel has no swap, and always has the modules and settings that
 /// Kubernetes needs. `sysctl` keeps another value, and says that its effect is not simulated.
@@ -26,7 +26,7 @@ enum KernelPrograms {
     private static func modprobe(_ call: Call) async throws -> Int32 {
         let options = try Options(call, "a,all")
         try options.expectOperands(1...)
-        // Without -a, the further words are parameters of the module.
+        // Without -a, the remaining operands are parameters of the first module.
         for module in options.operands.prefix(options.has("a") ? .max : 1) {
             guard HostKernel.knownModules.contains(module) else {
                 throw AppletFailure.unsupported("the module \(module)")

@@ -2,17 +2,17 @@ import API
 import Encoding
 import Machine
 
-/// The packages kubeadm, kubelet and kubectl of a host, which have several versions and can be held.
+/// A host's kubeadm, kubelet and kubectl packages. Each has several versions, and can be held at its current version.
 ///
-/// The program of a version is called `kubelet-v1.36.4` in the host's catalog, and `kubelet` for the
-/// version of the default cluster.
+/// In the host's catalog, a program's name includes its version, as in `kubelet-v1.36.4`. For the version that the
+/// default cluster uses, the name is just `kubelet`.
 ///
 /// Differs: all versions of the package kubectl install the same program.
 struct KubernetesPackages {
     static let names = ["kubeadm", "kubectl", "kubelet"]
     private static let holds = "/var/lib/dpkg/held"
     private let call: Call
-    /// The versions, without a leading `v`. Order: ascending.
+    /// The versions in ascending order, without a leading `v`.
     private let versions: [String]
 
     /// Returns nil in a container.
@@ -24,7 +24,7 @@ struct KubernetesPackages {
             .sorted()
     }
 
-    /// The minor versions that exist, such as `1.36`. Order: ascending.
+    /// The existing minor versions, such as `1.36`, in ascending order.
     var minors: [String] { Set(versions.map(Self.minor)).sorted() }
 
     private static func minor(of version: String) -> String {
@@ -37,8 +37,8 @@ struct KubernetesPackages {
         return versions.filter { minors.contains(Self.minor(of: $0)) }
     }
 
-    /// The package and the version in `kubeadm=1.36.4-1.1`, `kubeadm-1.36.*` or `kubeadm`; nil for
-    /// another package.
+    /// Parses `kubeadm=1.36.4-1.1`, `kubeadm-1.36.*` or `kubeadm` into a package name and a version; nil if the package
+    /// is not one of the three.
     static func parse(_ word: String) -> (name: String, version: String)? {
         guard let name = names.first(where: word.hasPrefix) else { return nil }
         let rest = word.dropFirst(name.count)
@@ -69,7 +69,7 @@ struct KubernetesPackages {
 
     /// The version that `install` would take.
     ///
-    /// - Throws: Why it cannot be installed.
+    /// - Throws: The reason why the package cannot be installed.
     @discardableResult
     func check(_ name: String, _ wanted: String) throws -> String {
         let version = try newest(name, wanted)

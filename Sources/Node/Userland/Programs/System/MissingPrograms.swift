@@ -1,7 +1,7 @@
 package import Machine
 import Simulation
 
-/// Programs that courses use and Kubarium lacks. The shell reports this and names an alternative.
+/// Programs that courses use and Kubarium lacks. The shell says that they are missing, and suggests an alternative.
 ///
 /// They have no files, so that `command -v` does not find them.
 package enum MissingPrograms {
@@ -58,12 +58,12 @@ package enum MissingPrograms {
         socat ssh-copy-id ssh-keygen stdbuf strace stty su sum taskset timedatectl tsort ufw unexpand unlink unshare userdel usermod users vdir view vmstat w wall whereis who zgrep zless
         """.split(whereSeparator: \.isWhitespace))
 
-    /// The missing programs that every real image with a shell has (BusyBox and Debian).
+    /// The programs that Kubarium lacks, but that every real image with a shell (BusyBox or Debian) includes.
     private static let ofEveryImage = Set(
         "chroot cksum factor flock getopt logger mkfifo mknod mountpoint nice renice setsid stty su sum unlink unshare"
             .split(separator: " "))
 
-    /// The package of each client that a host can install, where its name differs from the command's.
+    /// Maps each installable client command to its package. A command is omitted if its package has the same name.
     private static let packages = [
         "mongosh": "mongodb-mongosh", "amqp-declare-queue": "amqp-tools",
         "amqp-publish": "amqp-tools",

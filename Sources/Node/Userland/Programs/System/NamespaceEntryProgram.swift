@@ -1,8 +1,7 @@
 import Machine
 import Simulation
 
-/// `nsenter`: runs a program with the files of a host, whose root a privileged container has
-/// mounted.
+/// `nsenter`: runs a program in the host's file system, from a privileged container that has mounted it.
 ///
 /// ```
 ///   nsenter --mount=/rootfs/proc/1/ns/mnt -- sh -c 'mkdir /tmp/disk'

@@ -23,7 +23,7 @@ package struct PackageManager: Applet {
         a,all-versions,showduplicates nodocs purge
         """
 
-    /// `NAMES=PROGRAMS` for each package whose programs are not named after it.
+    /// The packages whose name differs from their programs' names. Each entry has the form `NAMES=PROGRAMS`.
     private static let contents = """
         dnsutils,bind-utils,bind-tools,bind9-dnsutils=dig,nslookup iputils,iputils-ping=ping
         iproute,iproute2=ip,ss net-tools=ifconfig,netstat,route procps,procps-ng=ps,top,free,watch
@@ -51,13 +51,13 @@ package struct PackageManager: Applet {
         "tree", "wget",
     ]
 
-    /// Packages that guides install only to add a repository and its key.
+    /// Packages that installation guides require only for adding a repository and its key.
     private static let unneeded = [
         "gpg", "gnupg", "gnupg2", "gnupg-agent", "lsb-release", "software-properties-common",
         "yum-utils",
     ]
 
-    /// Packages that guides install on a bare machine because a real kubelet calls their programs.
+    /// Packages that installation guides require on a bare machine, because a real kubelet calls their programs.
     private static let aids = ["conntrack", "ebtables", "ethtool", "ipset", "socat"]
 
     package func main(_ call: Call) async throws -> Int32 {
@@ -133,7 +133,7 @@ package struct PackageManager: Applet {
         return 0
     }
 
-    /// Prints the version that `install` would choose, or the programs of a package that has no versions.
+    /// Prints the version that `install` would choose. For a package without versions, prints its programs.
     private func show(_ package: String, _ call: Call) async throws {
         if let (name, wanted) = KubernetesPackages.parse(package),
             let versioned = KubernetesPackages(call)

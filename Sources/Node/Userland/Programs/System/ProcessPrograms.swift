@@ -1,8 +1,8 @@
 import Machine
 import Simulation
 
-/// `ps`, `kill`, `killall`, `pkill`, `pgrep`, `top`, `uptime`, `free`, `nproc`, `whoami`, `groups`,
-/// `timeout`, `time`, `nohup`: about processes and the machine.
+/// `ps`, `kill`, `killall`, `pkill`, `pgrep`, `top`, `uptime`, `free`, `nproc`, `whoami`, `groups`, `timeout`, `time`,
+/// `nohup`: programs for processes and the machine.
 enum ProcessPrograms {
     static let all: [(String, any Program)] =
         [

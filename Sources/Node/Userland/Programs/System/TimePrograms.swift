@@ -28,7 +28,7 @@ struct SleepProgram: Applet {
         return 0
     }
 
-    /// `1`, `0.5`, `2m`, `1h`, `1d`.
+    /// Parses a duration such as `1`, `0.5`, `2m`, `1h` or `1d` into seconds.
     static func seconds(_ word: String) -> Double? {
         let scale = ["s": 1.0, "m": 60, "h": 3600, "d": 86_400][String(word.suffix(1))]
         let digits = scale == nil ? word : String(word.dropLast())
@@ -87,7 +87,7 @@ struct DateProgram: Applet {
                 format ?? "%a %b %e %T %Z %Y"))
     }
 
-    /// The error for `date -s`: all machines share one clock. BusyBox exits with 0 when the kernel refuses.
+    /// `date -s` fails, because all machines share one clock. If the kernel denies the change, BusyBox exits with 0.
     private func failureToSet(_ call: Call) -> AppletFailure {
         call.process.credentials.capabilities.contains(.systemTime)
             ? .unsupported("setting the clock")
@@ -210,10 +210,10 @@ package enum TimeFormat {
 }
 
 extension Process {
-    /// Unit: seconds east of UTC.
+    /// The process's time zone, in seconds east of UTC.
     package var secondsFromUTC: Int { zoneOfTZ ?? machine.secondsFromUTC }
 
-    /// The UTC offset of `$TZ`, or of the machine if it is unset; nil for an unknown zone.
+    /// The UTC offset of `$TZ`, or the machine's offset if `$TZ` is unset; nil for an unknown zone.
     var zoneOfTZ: Int? {
         switch environment["TZ"] {
         case nil: machine.secondsFromUTC

@@ -4,7 +4,7 @@ import Simulation
 
 /// `bc` as a calculator: decimal arithmetic, comparisons, variables and `scale`.
 ///
-/// `bc` refuses functions, loops, other bases and numbers of more than 38 digits by name.
+/// Functions, loops, other bases and numbers of more than 38 digits are refused with an error that names the feature.
 struct BcProgram: Applet {
     static let usage = "[-lq] [FILE]..."
 

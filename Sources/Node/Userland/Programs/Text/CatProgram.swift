@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// `cat`: files one after another.
+/// `cat`: prints files one after another.
 struct CatProgram: Applet {
     static let usage = "[-nbvteA] [FILE]..."
 
@@ -25,7 +25,7 @@ struct CatProgram: Applet {
         }
     }
 
-    /// Numbers lines and makes invisible characters visible.
+    /// Adds line numbers, and makes invisible characters visible.
     private struct LinePrinter {
         let numbers, skipsBlank, squeezes, showsEnds, showsTabs, showsControl: Bool
         var line = 1

@@ -191,7 +191,7 @@ struct DiffProgram: Applet {
         }
     }
 
-    /// `cmp`: the first byte that differs.
+    /// `cmp`: reports the first byte that differs between two files.
     static let cmp = SmallProgram("[-s] [-n N] FILE1 [FILE2]") { call in
         let options = try Options(call, "s,quiet,silent n,bytes=")
         try options.expectOperands(1...2, status: 2)

@@ -30,7 +30,7 @@ enum EncodingPrograms {
         return 0
     }
 
-    /// Prints the decoded bytes even if an error follows, because learners decode tokens without padding.
+    /// Prints the bytes decoded so far even if the input is invalid, because learners decode tokens that lack padding.
     private static func decode(_ content: [UInt8], skipsGarbage: Bool, _ call: Call) async throws
         -> Int32
     {
@@ -64,8 +64,8 @@ enum EncodingPrograms {
         bytes.reversed().reduce(0) { $0 << 8 | UInt64($1) }
     }
 
-    /// The part of the input that the options named `skip` and `limit` select. Its indices are
-    /// offsets in the whole input.
+    /// Returns the selected part of the input. `skip` and `limit` are the names of the options that select it. The
+    /// result's indices are offsets in the whole input.
     private static func input(_ call: Call, _ options: Options, skip: String, limit: String)
         async throws -> ArraySlice<UInt8>
     {
@@ -161,7 +161,7 @@ enum EncodingPrograms {
         }
         let type = types.first ?? "o2"
         let size = type == "c" ? 1 : type.count == 1 ? 4 : Int(type.dropFirst()) ?? 0
-        // The widths of cells of 1, 2 and 4 bytes.
+        // Each list has the column widths for values of 1, 2 and 4 bytes.
         guard types.count < 2, [1, 2, 4].contains(size),
             let widths = [
                 "c": [3], "x": [2, 4, 8], "o": [3, 6, 11], "u": [3, 5, 10], "d": [4, 6, 11],

@@ -2,7 +2,7 @@ import Machine
 import Patterns
 import Simulation
 
-/// `grep`: the lines that match.
+/// `grep`: prints the lines that match a pattern.
 struct GrepProgram: Applet {
     static let usage =
         "[-HhnlLoqvsrRiwFEPxc] [-m N] [-A|B|C N] { PATTERN | -e PATTERN... } [FILE]..."

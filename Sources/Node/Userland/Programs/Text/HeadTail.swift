@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// `head`: the first lines or bytes.
+/// `head`: prints the first lines or bytes.
 struct HeadProgram: Applet {
     static let usage = "[-n N] [-c N] [FILE]..."
     static let table = "n,lines= c,bytes= q,quiet,silent v,verbose z,zero-terminated"
@@ -74,7 +74,7 @@ struct HeadProgram: Applet {
     }
 }
 
-/// `tail`: the last lines or bytes, and with `-f` what is added.
+/// `tail`: prints the last lines or bytes. With `-f`, it also prints data that is appended later.
 struct TailProgram: Applet {
     static let usage = "[-n N] [-c N] [-f] [FILE]..."
 
@@ -99,7 +99,7 @@ struct TailProgram: Applet {
         let status = try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) {
             name in
             guard word.hasPrefix("+") else {
-                // /dev/zero is one endless line. Courses use it to run out of memory.
+                // /dev/zero is one endless line. Courses read it to make a container run out of memory.
                 if name == "/dev/zero", unit == "n" {
                     try call.process.allocate(.max)
                     throw AppletFailure("memory exhausted")

@@ -53,7 +53,7 @@ enum LinePrograms {
                     }, " total"
                 ))
         }
-        // GNU wc takes the column width from the file sizes, and uses at least 7 for a pipe.
+        // GNU wc takes the column width from the file sizes, and uses a width of at least 7 for a pipe.
         let width =
             columns.count == 1 && options.operands.count < 2
             ? 0 : !call.isGNU ? 9 : max(hasPipe ? 7 : 1, String(size).count)
@@ -139,7 +139,7 @@ enum LinePrograms {
         content.lines.map { content[$0.startIndex...].prefix($0.count + 1) }
     }
 
-    /// Changes the text of each line, and keeps its end.
+    /// Changes the text of each line, and keeps the line ending.
     private static func changeLines(_ call: Call, _ options: Options, _ change: (String) -> String)
         async throws -> Int32
     {
@@ -275,8 +275,8 @@ enum LinePrograms {
         return status
     }
 
-    /// `more` and `less` copy their input unchanged. The prompt then pages it on the learner's screen, so that
-    /// a recording does not depend on the window size. The prompt's pager always behaves as with -R, -F and -X.
+    /// `more` and `less` copy their input unchanged. The prompt then pages the output on the learner's screen, so that
+    /// a recording does not depend on the window size. The prompt's pager always acts as if given -R, -F and -X.
     private static func pager(_ call: Call) async throws -> Int32 {
         try await call.forEachFile(Options(call.arguments, table: "R r F X").operands) {
             _, content in try await call.write(content)

@@ -1,4 +1,4 @@
-/// One `-k` of `sort`, or the flags that hold for the whole line: what is compared, and how.
+/// Defines what `sort` compares and how. It holds one `-k` option, or the flags that apply to the whole line.
 struct SortKey {
     /// The value of this key for one line. It is computed once per line.
     struct Value {
@@ -73,7 +73,7 @@ struct SortKey {
         return Value(numbers: (unit.map { Double($0 + 1) * (number < 0 ? -1 : 1) } ?? 0, number))
     }
 
-    /// Below 0 if `left` comes first, above 0 if `right` does.
+    /// Returns a negative number if `left` comes first, and a positive number if `right` comes first.
     func order(_ left: Value, _ right: Value) -> Int {
         var result = left.numbers < right.numbers ? -1 : left.numbers > right.numbers ? 1 : 0
         if result == 0, left.bytes != right.bytes {
@@ -108,7 +108,7 @@ struct SortKey {
         return line[first..<max(first, last)]
     }
 
-    /// Version order: `1.9` before `1.10`. Digits compare as numbers, letters before other characters, and `~` first.
+    /// Compares versions. Digits compare as numbers (`1.9` < `1.10`); `~` sorts first, then letters, then the rest.
     static func versionOrder(_ left: ArraySlice<UInt8>, _ right: ArraySlice<UInt8>) -> Int {
         func ranks(_ bytes: ArraySlice<UInt8>) -> [Int] {
             var rest = bytes

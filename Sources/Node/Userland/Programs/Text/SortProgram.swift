@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// `sort`: lines in order.
+/// `sort`: prints lines in sorted order.
 ///
 /// Differs: `sort`, `ls` and the shell's patterns order names by their bytes, as with `LC_ALL=C`.
 struct SortProgram: Applet {

@@ -3,25 +3,25 @@ import Encoding
 package import Machine
 package import Simulation
 
-/// A file that an editor is to open on the learner's screen.
+/// A request to open a file in an editor on the learner's screen.
 package struct EditRequest: Sendable {
     /// The editor's name as it was typed: `vi`, `vim`, `nano` or `edit`.
     package let program: String
     /// The file as typed, and its full path.
     package let name: String
     package let path: String
-    /// Nil for a new file.
+    /// The file's contents; nil for a new file.
     package let contents: [UInt8]?
     /// The editor commands from arguments such as `+5` and `-c`.
     package let commands: [String]
-    /// The lines of the machine's `~/.vimrc`; only for Kubarium's own vi.
+    /// The lines of the machine's `~/.vimrc`. Only Kubarium's built-in vi uses them.
     package let startup: [String]
     package let isReadOnly: Bool
     /// The editor's process, through which it reads other files.
     package let process: Process
-    /// Whether the file is on the master. The terminal sets this.
+    /// Whether the file is on the master. The terminal sets this property.
     package var isOnMaster = false
-    /// The editor calls this for each file that it saves. The terminal sets it.
+    /// Called by the editor for each file that it saves. The terminal sets this closure.
     package var save: @Sendable (_ path: String, _ contents: [UInt8]) -> Void = { _, _ in }
 
     /// The contents of a file on the editor's machine.
@@ -51,18 +51,18 @@ package struct EditResult: Sendable {
 
 /// A terminal at which the user can edit a file.
 package protocol EditingTerminal: Terminal {
-    /// Returns what the user saved; nil without a screen. With `isShown`, the text is printed.
+    /// Returns what the user saved, or nil if there is no screen. With `isShown`, also prints the text.
     func edit(_ request: EditRequest, isShown: Bool) async -> EditResult?
 }
 
 /// `vi` and `nano`: hand a file to the terminal's editor. Without a terminal, `vi` takes its keys from standard input.
 ///
-/// When somebody has typed the name at a login shell, the saved text is printed, as the labs show it.
+/// If the command was typed at a login shell, the saved text is printed, to match the output shown in the labs.
 /// Differs: in a transcript the lines after `vi FILE` are the file; at the prompt the learner's own `$EDITOR` comes first.
 package struct ViProgram: Applet {
     package static let usage = "[-R] [-es] [+LINE] [-c COMMAND]... FILE"
 
-    /// The program.
+    /// Creates the program.
     package init() {}
 
     package func main(_ call: Call) async throws -> Int32 {

@@ -17,7 +17,7 @@ struct GreetingServer: Program {
     /// The port on which the server listens, unless `portVariable` sets another.
     let port: Int
     var portVariable = "PORT"
-    /// Whether the server reads `--port`. If so, it reports its other flags as not simulated.
+    /// Whether the server reads `--port`. If so, it reports all other flags as not simulated.
     var hasFlags = false
     /// The processor time that an answer takes.
     var cost: Duration?

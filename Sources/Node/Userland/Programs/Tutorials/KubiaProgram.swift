@@ -11,14 +11,14 @@ package struct KubiaProgram: Program {
         case plain
         /// `luksa/kubia:v1` and later versions.
         case version(Int)
-        /// Fails from its fifth request on.
+        /// A version that fails on the fifth request and on all later requests.
         case faulty(version: Int)
         /// `luksa/kubia-unhealthy`: after five requests, it responds with an error.
         case unhealthy
         /// `luksa/kubia-pet`: stores the posted data on its volume.
         case pet
 
-        /// The name of its program in images.
+        /// The program name by which images refer to this variant.
         package var name: String {
             switch self {
             case .plain: "kubia"

@@ -1,9 +1,9 @@
-/// `perl -Mbignum=bpi -wle 'print bpi(2000)'`: the digits of π that a Job computes in every course.
+/// `perl -Mbignum=bpi -wle 'print bpi(2000)'`: prints digits of π, the usual Job example in courses.
 ///
 /// Differs: `perl` runs only the one-liner that prints π; any other script fails with an error.
 struct PerlProgram: Applet {
     static let usage = "-Mbignum=bpi -wle 'print bpi(N)'"
-    /// More digits would take too long on a real computer too.
+    /// The maximum number of digits. Even a real computer would take too long for more.
     private static let digitsMax = 10_000
 
     func main(_ call: Call) async throws -> Int32 {
@@ -19,7 +19,7 @@ struct PerlProgram: Applet {
     }
 }
 
-/// π by John Machin's formula of 1706: 16 arctan 1/5 - 4 arctan 1/239.
+/// Computes π with John Machin's formula of 1706: 16 arctan 1/5 - 4 arctan 1/239.
 enum Pi {
     /// The first `count` digits, with the last one rounded: `3.142` for a count of 4.
     static func digits(_ count: Int) -> String {
@@ -39,13 +39,13 @@ enum Pi {
         return count == 1 ? text : text.prefix(1) + "." + text.dropFirst()
     }
 
-    /// A number below 10 with many decimals: the first word is the integer part.
+    /// A number below 10 with many decimal places. The first machine word holds the integer part.
     private struct Fraction {
         static let digitsPerWord = 9
         private static let base: UInt64 = 1_000_000_000
         private var words: [UInt64]
 
-        /// 1/x - 1/3x³ + 1/5x⁵ - ...
+        /// Computes arctan(1/x) with the series 1/x - 1/3x³ + 1/5x⁵ - ...
         static func arctangent(of x: UInt64, _ count: Int) -> Fraction {
             var power = Fraction(words: [1] + Array(repeating: 0, count: count))
             power.divide(by: x)

@@ -13,7 +13,7 @@ struct StressProgram: Applet {
     ]
 
     func main(_ call: Call) async throws -> Int32 {
-        // The options from `v,verbose` on are ignored: they affect neither resource use nor output.
+        // `v,verbose` and all later options are ignored, because they affect neither resource use nor output.
         let options = try Options(
             call.arguments,
             table: "c,cpu= i,io= m,vm= vm-bytes= t,timeout= q,quiet "

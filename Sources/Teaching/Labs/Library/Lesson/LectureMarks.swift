@@ -90,9 +90,9 @@ package struct LectureMarks: Sendable, Hashable {
 }
 
 extension Lab {
-    /// A copy of the lab in which each step has its diagram for a lecture. A `scene:` line in a
-    /// `lecture` block has the highest priority, then `map` in the front matter, then the step's
-    /// `scene:` line outside a `lecture` block.
+    /// A copy of the lab in which each step has its diagram for a lecture. In order of precedence,
+    /// the diagram comes from `scene:` in a `lecture` block, from `map` in the front matter, or
+    /// from the step's other `scene:` line.
     package var withLectureScenes: Lab {
         var lab = self
         var chosen = map

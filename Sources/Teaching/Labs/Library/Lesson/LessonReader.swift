@@ -67,8 +67,8 @@ struct LessonReader {
     }
 
     private mutating func readSections() throws(LabError) {
-        // First report a code block that names an unknown step. Otherwise the author would only be
-        // told that the intended step has no goal.
+        // First report any code block that names an unknown step. Otherwise the author would see
+        // only the error that the intended step has no goal.
         let owners = lesson.sections.flatMap { [$0.stepName, $0.questionName] }
         if let stray = fences.first(where: { !owners.contains($0.owner) }) {
             throw error(ofUnused: stray)

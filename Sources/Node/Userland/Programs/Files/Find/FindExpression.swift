@@ -14,7 +14,7 @@ indirect enum FindExpression {
         /// A format of `-printf`, with its escapes decoded.
         case print(String)
         case delete, prune, quit
-        /// With a `batch`, the command runs once at the end, for all files: `-exec ... +`.
+        /// Runs a command. If `batch` is set, as for `-exec ... +`, the command runs once at the end for all files.
         case exec([String], batch: Int?)
     }
 
@@ -32,7 +32,7 @@ struct FindParser {
     private(set) var staysOnDisk = false
     private var hasAction = false
 
-    /// The maximum depth of a directory tree, and of a nested expression.
+    /// The maximum depth of a directory tree, and the maximum nesting depth of an expression.
     private static let deepest = 60
     /// The tests, actions and options of GNU find that are not supported.
     private static let missing = """
@@ -120,7 +120,7 @@ struct FindParser {
                 glob.matches(word == "-name" || word == "-iname" ? Path.name(path) : path)
             }
         case "-regex", "-iregex":
-            // find uses Emacs syntax, which differs from basic syntax only in + and ?.
+            // find uses Emacs regex syntax, which differs from POSIX basic syntax only in `+` and `?`.
             let pattern = try value(word).replacing(/\\?[+?]/) {
                 $0.0.count == 1 ? "\\" + $0.0 : $0.0.dropFirst()
             }

@@ -3,7 +3,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// The progress meter on standard error: shown when the body goes anywhere but to a terminal.
+/// The progress meter on standard error. It is shown unless the body goes to a terminal.
 ///
 /// ```
 ///   % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current
@@ -11,7 +11,7 @@ import Simulation
 ///   0     0    0     0    0     0      0      0 --:--:-- --:--:-- --:--:--     0   a redirect
 /// 100   871  100   871    0     0   3829      0 --:--:-- --:--:-- --:--:--  3829
 /// ```
-/// Rows begin with a carriage return, so that on a terminal each is written over the last.
+/// Rows begin with a carriage return, so that on a terminal each row overwrites the previous one.
 ///
 /// Upstream: curl lib/progress.c.
 /// Differs: curl's progress meter prints only the first and the last row.
@@ -32,7 +32,7 @@ struct CurlMeter {
     private static let idle =
         "\r  0     0    0     0    0     0      0      0 --:--:-- --:--:-- --:--:--     0"
 
-    /// Prints the header, if it has not been printed yet, and the first row.
+    /// Prints the first row. On the first call, prints the header before that row.
     mutating func begin() async throws {
         guard isShown else { return }
         let head =
@@ -64,7 +64,7 @@ struct CurlMeter {
         try await call.process.error.write(row)
     }
 
-    /// A number of bytes in five columns. Upstream: curl lib/progress.c `max5data`.
+    /// Formats a number of bytes in five columns. Upstream: curl lib/progress.c `max5data`.
     static func amount(_ bytes: Int) -> String {
         let kibibyte = 1024
         let mebibyte = 1024 * kibibyte
@@ -78,7 +78,7 @@ struct CurlMeter {
         return "\(bytes / 1024 / mebibyte)G".rightAligned(5)
     }
 
-    /// Whole seconds as `0:00:03` in eight columns; dashes for zero.
+    /// Formats whole seconds in eight columns, as in `0:00:03`. Zero is shown as dashes.
     private static func time(_ seconds: Double) -> String {
         let whole = Int(min(seconds, 99 * 3600))
         guard whole > 0 else { return noTime }

@@ -29,11 +29,11 @@ package struct CurlOptions: Sendable {
     var certificate: String?
     var key: String?
     var headerFile: String?
-    /// `host:port:address`.
+    /// The values of `--resolve`, each as `host:port:address`.
     var resolve: [String] = []
-    /// `host:port:host:port`.
+    /// The values of `--connect-to`, each as `host:port:host:port`.
     var connectTo: [String] = []
-    /// Unit: seconds.
+    /// The value of `--connect-timeout`, in seconds.
     var connectTimeout: Double?
     var maxTime: Double?
     var retries = 0

@@ -209,8 +209,8 @@ struct CurlProgram: Applet {
         return request
     }
 
-    /// Adds a header. `Name: value` sets it, `Name:` removes it, `Name;` sends it empty, and
-    /// `@file` reads a list.
+    /// Applies a header argument. `Name: value` sets the header, `Name:` removes it, and `Name;` sends it with an empty
+    /// value. `@file` reads a list of headers.
     private func add(
         _ call: Call, _ lines: [String], to request: inout HTTPRequest
     ) async throws {

@@ -25,7 +25,7 @@ struct CurlFailure: Error, Sendable {
         """
 }
 
-/// One request and its response; does not follow redirects.
+/// Sends one request and reads its response. Does not follow redirects.
 struct CurlTransfer {
     let call: Call
     let options: CurlOptions
@@ -48,7 +48,7 @@ struct CurlTransfer {
         var address: IPv4Address
     }
 
-    /// Unit: milliseconds since this transfer began.
+    /// The milliseconds since this transfer began.
     var elapsed: Int64 { began.duration(to: call.simulation.now).nanoseconds / 1_000_000 }
 
     // MARK: - Connecting
@@ -77,7 +77,7 @@ struct CurlTransfer {
         try await call.process.error.write(line + "\n")
     }
 
-    /// Host and port after `--connect-to`.
+    /// The host and the port to connect to, with `--connect-to` applied.
     private func destination() -> (String, Int) {
         for rule in options.connectTo {
             let parts = rule.split(separator: ":", omittingEmptySubsequences: false).map(

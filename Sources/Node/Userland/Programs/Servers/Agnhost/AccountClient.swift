@@ -5,8 +5,7 @@ import PKI
 import PodNetwork
 import Simulation
 
-/// A client of the API server in a pod. It trusts the mounted CA, and sends the token of the pod's
-/// service account.
+/// An API client that runs in a pod. It trusts the mounted CA, and sends the token of the pod's service account.
 struct AccountClient: Sendable {
     let process: Process
 
@@ -14,7 +13,7 @@ struct AccountClient: Sendable {
 
     struct Failure: Error { var text: String }
 
-    /// Read at each use, because the kubelet replaces the token before it expires.
+    /// The token is read at each use, because the kubelet rotates the token before expiry.
     var token: String {
         get throws { try read(Self.account + "token") }
     }

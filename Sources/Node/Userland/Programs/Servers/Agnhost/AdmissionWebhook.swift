@@ -140,7 +140,7 @@ struct AdmissionWebhook: Sendable {
         ])
     }
 
-    /// Rejects writes that carry the marker, and deletion of objects marked `webhook-nondeletable`.
+    /// Rejects writes that carry the marker. Also rejects deleting objects marked `webhook-nondeletable`.
     private static func judgeData(_ question: Value?, _ what: String, _ found: String) -> Decision {
         if question["operation"].string == "DELETE" {
             let kept = question["oldObject"]["data"][mark].string == "webhook-nondeletable"

@@ -86,7 +86,7 @@ struct AgnhostProgram: Program {
         return await server.serve(on: port) { _, _ in .text(hostname).repeatable }
     }
 
-    /// Reports healthy for the first ten seconds, as the tutorial about probes expects.
+    /// Reports itself as healthy for the first ten seconds, as the tutorial about probes expects.
     private static let liveness: Command = { process, _ in
         let started = process.simulation.now
         return await AgnhostServer(process).serve(on: 8080) { request, _ in
@@ -148,7 +148,7 @@ struct AgnhostProgram: Program {
     }
 }
 
-/// `--name=value`, `--name value` and `--name`.
+/// Parses flags of the forms `--name=value`, `--name value` and `--name`.
 struct AgnhostFlags: Sendable {
     private var values: [(name: String, value: String)] = []
     /// Words that belong to no flag.

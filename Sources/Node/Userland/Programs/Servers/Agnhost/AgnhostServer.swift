@@ -4,7 +4,7 @@ import PKI
 import PodNetwork
 import Simulation
 
-/// What the servers of `agnhost` have in common: Go's log lines, plain HTTP and TLS.
+/// The code that the `agnhost` servers share. It writes Go-style log lines, and serves plain HTTP and TLS.
 struct AgnhostServer: Sendable {
     let process: Process
 
@@ -44,7 +44,7 @@ struct AgnhostServer: Sendable {
         return await serve(on: flags.number("port", 443), tls: tls, answer)
     }
 
-    /// Logs an error and returns nil if the port is in use or invalid.
+    /// Listens on `port`. Logs an error and returns nil if the port is in use or invalid.
     func listen(_ port: Int) async -> Listener? {
         guard (0...65_535).contains(port) else {
             await log("listen tcp: address \(port): invalid port")
@@ -56,7 +56,7 @@ struct AgnhostServer: Sendable {
         }
     }
 
-    /// TLS options with the certificate from a file in the container; nil without a file.
+    /// TLS options with the certificate from the container's file `path`; nil if there is no such file.
     func certificate(_ path: String?) -> TLSServerOptions? {
         guard let path, let bytes = try? process.files.read(process.resolve(path)) else {
             return nil

@@ -3,7 +3,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `agnhost crd-conversion-webhook`: converts the resource of Kubernetes' tests at `/crdconvert`.
+/// `agnhost crd-conversion-webhook`: serves `/crdconvert`, which converts the resource that Kubernetes' tests use.
 ///
 /// ```
 ///   stable.example.com/v1   hostPort: "localhost:1234"

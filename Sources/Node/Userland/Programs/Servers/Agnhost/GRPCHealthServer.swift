@@ -5,7 +5,7 @@ import Simulation
 
 /// `agnhost grpc-health-checking`: a server that answers gRPC health checks.
 ///
-/// A request to `/make-not-serving` on its HTTP port makes it report NOT_SERVING.
+/// After a request to `/make-not-serving` on its HTTP port, the server reports NOT_SERVING.
 struct GRPCHealthServer: Sendable {
     private let server: AgnhostServer
     private let flags: AgnhostFlags
@@ -37,7 +37,7 @@ struct GRPCHealthServer: Sendable {
     }
 }
 
-/// The one call of `grpc.health.v1.Health` that probes make.
+/// The health check of `grpc.health.v1.Health`. Probes call no other method of that service.
 ///
 /// Differs: gRPC health checks use HTTP/1.1, like all HTTP on the simulated network; the messages
 /// are the real ones.
@@ -45,11 +45,11 @@ struct GRPCHealthServer: Sendable {
 package enum GRPCHealth {
     package static let path = "/grpc.health.v1.Health/Check"
 
-    /// A health check of one service of the server; of the whole server if `service` is empty.
+    /// Builds a health check request for `service`. An empty `service` checks the whole server.
     package static func request(service: String) -> HTTPRequest {
         var message: [UInt8] = []
         let name = service.bytes
-        // Field 1, a string. Names are far shorter than 127 bytes, so one length byte is enough.
+        // Protobuf field 1 is a string. Names are far shorter than 127 bytes, so one length byte is enough.
         if !name.isEmpty { message = [0x0a, UInt8(min(name.count, 127))] + name.prefix(127) }
         return HTTPRequest(
             method: "POST", target: path,
@@ -58,7 +58,7 @@ package enum GRPCHealth {
 
     static func answer(_ request: HTTPRequest, isServing: Bool) -> HTTPResponse {
         guard request.target == path else { return .notFound }
-        // Field 1, a number: 1 is SERVING, 2 is NOT_SERVING.
+        // Protobuf field 1 is a number: 1 is SERVING, and 2 is NOT_SERVING.
         return HTTPResponse(
             status: 200,
             headers: HTTPHeaders([("Content-Type", "application/grpc"), ("Grpc-Status", "0")]),

@@ -82,7 +82,7 @@ struct GuestbookServer: Sendable {
         .text(JSONWriter.text(["data": .string(value)]))
     }
 
-    /// The front end: forwards writes to the primary, and reads to the replicas.
+    /// The front end: forwards write requests to the primary, and read requests to the replicas.
     private func forward(_ command: String, _ key: String, _ value: String) async -> HTTPResponse {
         let target =
             command == "set"

@@ -3,8 +3,8 @@ import Encoding
 import Machine
 import Simulation
 
-/// `agnhost inclusterclient`: polls the API server's `/healthz` and logs a hash of its token, which
-/// shows when the kubelet rotates the token.
+/// `agnhost inclusterclient`: polls the API server's `/healthz` and logs a hash of the pod's token. The hash shows when
+/// the kubelet rotates the token.
 ///
 /// ```
 /// I1218 05:47:22.000000       1 main.go:63] calling /healthz

@@ -11,7 +11,7 @@ struct MountReport: Sendable {
 
     private var files: FileSystem { process.files }
 
-    /// The checks run in upstream's order, whatever the order of the flags.
+    /// The checks in upstream's order. They run in this order, regardless of the order of the flags.
     private static let questions = [
         "fs_type", "new_file_0644", "new_file_0666", "new_file_0660", "new_file_0777", "file_mode",
         "file_perm", "file_owner", "file_content", "rw_new_file",

@@ -3,7 +3,7 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// `agnhost nettest`: counts the writes it receives, by sender name.
+/// `agnhost nettest`: counts the write requests that it receives from each sender name.
 struct NettestServer: Sendable {
     private let server: AgnhostServer
     private let flags: AgnhostFlags

@@ -6,7 +6,7 @@ import Simulation
 
 /// `agnhost porter`: serves fixed texts on ports that environment variables specify.
 ///
-/// `SERVE_PORT_80=foo` answers `foo` on port 80; `SERVE_TLS_PORT_443` does it over TLS.
+/// `SERVE_PORT_80=foo` answers `foo` on port 80; `SERVE_TLS_PORT_443` does the same over TLS.
 struct PorterServer: Sendable {
     private let server: AgnhostServer
     private let tellsMethod: Bool
@@ -53,7 +53,7 @@ extension String {
 
 /// `agnhost port-forward-tester`: serves one client on `BIND_PORT`, configured by the environment.
 ///
-/// It may expect a text first (`EXPECTED_CLIENT_DATA`), then sends `CHUNKS` pieces.
+/// The server first waits for the text in `EXPECTED_CLIENT_DATA`, if set, and then sends `CHUNKS` pieces.
 struct PortForwardTester: Sendable {
     private let server: AgnhostServer
 

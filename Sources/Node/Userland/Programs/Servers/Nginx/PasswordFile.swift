@@ -2,11 +2,11 @@ import Digests
 import Encoding
 package import PodNetwork
 
-/// Basic authentication against a file as `htpasswd` writes it.
+/// Basic authentication against a password file in `htpasswd` format.
 ///
 /// Differs: nginx and the Ingress controller check passwords of the kinds `$apr1$`, `{SHA}` and `{PLAIN}`, and refuse other kinds by name.
 package enum PasswordFile {
-    /// The user and the password of a request's header `Authorization`.
+    /// The user name and password in a request's `Authorization` header.
     package static func login(of request: HTTPRequest) -> (user: String, password: String)? {
         guard let header = request.headers["Authorization"], header.hasPrefix("Basic "),
             let bytes = Base64.decode(String(header.dropFirst(6)))

@@ -3,9 +3,9 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// A configuration as nginx holds it after a start or a reload: checked, with its names resolved and its certificates read.
+/// A loaded nginx configuration. nginx checks it, resolves names and reads certificates at each start or reload.
 ///
-/// A Service that gets another address, or a renewed certificate, therefore has no effect until the next reload.
+/// A Service's new address or a renewed certificate therefore has no effect until the next reload.
 struct Site: Sendable {
     /// One address of a server behind `proxy_pass`.
     struct Peer: Sendable {
@@ -19,15 +19,15 @@ struct Site: Sendable {
     private(set) var files: [(path: String, text: String)] = []
     /// The first argument of each top-level and `http` directive, by directive name.
     private(set) var settings: [String: String] = [:]
-    /// The variables for which Kubarium has no value.
+    /// The nginx variables that the configuration uses but Kubarium does not support.
     private(set) var lackingVariables: [String] = []
     /// The backends, keyed by the name of an `upstream` or the `HOST:PORT` of a `proxy_pass`.
     private(set) var peers: [String: [Peer]] = [:]
-    /// The addresses of the name servers that `resolver` names.
+    /// The addresses of the name servers listed in `resolver` directives.
     private(set) var resolvers: [String: IPv4Address] = [:]
     /// The certificates, keyed by the argument of `ssl_certificate`.
     private var certificates: [String: TLSServerOptions] = [:]
-    /// The directory of the main file; relative paths of passwords and certificates start there.
+    /// The main file's directory. Relative paths of password files and certificates are resolved against it.
     private var directory = "/"
 
     /// The main configuration file with all included files.
@@ -37,7 +37,7 @@ struct Site: Sendable {
     /// How many requests each group of `peers` has received, for round robin.
     var nextSlots: [String: Int] = [:]
 
-    /// One server on port 80 with the default settings.
+    /// Creates a configuration with one server on port 80 and the default settings.
     init() {}
 
     /// - Throws: The `AppletFailure` with which nginx refuses to start.
@@ -118,7 +118,7 @@ struct Site: Sendable {
         return peers
     }
 
-    /// Looks up `host` as every program does, with `/etc/hosts` and the search domains.
+    /// Looks up `host` as any other program would, with `/etc/hosts` and the search domains.
     private static func addresses(
         of host: String, for directive: SiteConfiguration, _ process: Process
     ) async throws -> [IPv4Address] {
@@ -133,7 +133,7 @@ struct Site: Sendable {
         return entries.map(\.address)
     }
 
-    /// The key in `peers` of the servers that `url` names.
+    /// The key under which `peers` stores the servers for `url`.
     func group(for url: WebAddress) -> String? {
         [url.host, "\(url.host):\(url.port)"].first { peers[$0] != nil }
     }
@@ -167,7 +167,7 @@ struct Site: Sendable {
         return Endpoint(host == "localhost" ? .loopback : IPv4Address(host) ?? .any, port)
     }
 
-    /// The sockets to open. A wildcard socket also serves specific addresses on its port.
+    /// The sockets to open. If a port has a wildcard socket, specific addresses on that port share that socket.
     var endpoints: [Endpoint] {
         let all = Set(bindings.map(\.endpoint))
         return all.filter { $0.address == .any || !all.contains(Endpoint(.any, $0.port)) }.sorted()
@@ -190,7 +190,7 @@ struct Site: Sendable {
             .flatMap { certificates[$0] }
     }
 
-    /// The server with the name `host`, else that with the longest wildcard, else the default server.
+    /// Selects the server for `host`. An exact name wins, then the longest wildcard, then the default server.
     func server(named host: String, at local: Endpoint) -> SiteConfiguration {
         let host = host.lowercased()
         let candidates = bindings(at: local).map(\.server)

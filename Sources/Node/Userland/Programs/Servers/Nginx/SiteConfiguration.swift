@@ -38,7 +38,7 @@ struct SiteConfiguration: Sendable {
         return ["~": prefix, "~*": "(?i)" + prefix][words[0]]
     }
 
-    /// The groups of the directive's regular expression, if it matches `path`.
+    /// The capture groups of the directive's regular expression, if it matches `path`.
     func captures(in path: String) -> [String?]? {
         patternSource.flatMap { try? LinearPattern($0) }?.allMatches(in: path, limit: 1).first?
             .groups
@@ -62,12 +62,12 @@ struct SiteConfiguration: Sendable {
         return matching.location(for: path) ?? matching
     }
 
-    /// The directives that apply only in the block that has them.
+    /// The directives that nested blocks do not inherit.
     private static let uninherited: Set = [
         "server", "location", "return", "rewrite", "set", "try_files", "proxy_pass", "stub_status",
     ]
 
-    /// `inner` with its inherited settings. If it has an `allow` or a `deny`, it inherits neither of the two.
+    /// `inner` with its inherited settings. A block inherits `allow` and `deny` only if it has neither of them.
     func narrowed(to inner: SiteConfiguration) -> SiteConfiguration {
         func group(_ name: String) -> String { ["deny": "allow", "alias": "root"][name] ?? name }
         let replaced = Set(inner.block.map { group($0.name) }).union(Self.uninherited)
@@ -86,7 +86,7 @@ struct SiteConfiguration: Sendable {
         return quantity(name, units: milliseconds).map { .milliseconds($0) }
     }
 
-    /// The size that the directive `name` gives, as in `10m`. Unit: bytes.
+    /// The size in bytes that the directive `name` specifies with a value such as `10m`.
     func size(_ name: String) -> Int? {
         quantity(name, units: ["": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30])
     }
@@ -168,7 +168,7 @@ struct SiteReader {
         }
     }
 
-    /// `location =/path` means `location = /path`.
+    /// Separates a location's modifier from its path, because `location =/path` means `location = /path`.
     private static func separatingModifier(_ words: [String]) -> [String] {
         guard words.count == 2, words[0] == "location",
             let modifier = ["=", "^~", "~*", "~"].first(where: words[1].hasPrefix)

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// The directives that nginx accepts here, and the check of a configuration against them.
+/// Checks a configuration against the directives that the simulated nginx accepts.
 ///
 /// Differs: nginx accepts the directives for logs, buffers, compression, caching headers, ciphers and workers without
 /// an effect. Each other directive acts, or nginx does not start and names it. `docs/reference/images.md` lists those that act.
@@ -116,7 +116,7 @@ enum SiteDirectives {
         }
     }
 
-    /// The addresses of an `allow` or a `deny`; nil for IPv6, which no simulated client uses.
+    /// The address range of an `allow` or `deny` directive; nil for IPv6, which no simulated client uses.
     static func addresses(_ word: String) -> IPv4Block? {
         IPv4Block(word == "all" ? "0.0.0.0/0" : word.contains("/") ? word : word + "/32")
     }

@@ -86,7 +86,7 @@ package struct SiteProgram: Applet {
         return 0
     }
 
-    /// Writes each `templates/NAME.template` to `conf.d/NAME` with the container's variables, as the image's entry point does.
+    /// Like the image's entry point, writes each `templates/NAME.template` to `conf.d/NAME` with variables expanded.
     ///
     /// Upstream: nginx/docker-nginx entrypoint/20-envsubst-on-templates.sh.
     private func fillTemplates(_ process: Process) {
@@ -142,7 +142,7 @@ package struct SiteProgram: Applet {
         return listeners
     }
 
-    /// Serves until the process ends. `nextSite` waits for a reload; if that fails, the old configuration stays.
+    /// Serves until the process ends. `nextSite` waits for a reload. A failed reload keeps the old configuration.
     private func serve(
         _ first: Site, on firstListeners: [Listener], _ process: Process,
         nextSite: () async throws -> Site

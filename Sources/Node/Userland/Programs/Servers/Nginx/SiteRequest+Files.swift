@@ -84,7 +84,7 @@ extension SiteRequest {
             .text("<html>\n<h1>\(title)</h1><hr><pre>\n\(links.joined())</pre><hr>\n</html>\n"))
     }
 
-    /// The page of `stub_status`. Each request counts as a connection.
+    /// The `stub_status` page, which reports each request as a separate connection.
     private var statusPage: HTTPResponse {
         let count = site.value.requestCount
         return .text(
@@ -92,10 +92,10 @@ extension SiteRequest {
                 + "Reading: 0 Writing: 1 Waiting: 0 \n")
     }
 
-    /// Whether the workers may read the file. If nginx starts as root, they run as its configured user.
+    /// Whether nginx's workers may read the file. If nginx starts as root, the workers run as the configured user.
     func workerMayRead(_ path: String) -> Bool {
         guard let status = try? process.files.stat(path) else { return false }
-        // Any user may read most files, and then the user need not be looked up.
+        // Most files are readable by all users, so there is usually no need to look up the worker's user.
         if status.mode & 0o444 == 0o444 { return true }
         let name = site.value.settings["user"] ?? (program.isNginx ? "nginx" : "www-data")
         guard process.machine.user.id == 0, let id = process.userID(name) else {

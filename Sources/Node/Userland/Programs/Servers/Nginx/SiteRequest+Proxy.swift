@@ -5,14 +5,14 @@ import Simulation
 
 /// `proxy_pass`: nginx as a reverse proxy.
 ///
-/// A name in the directive was looked up at the start (`Site`). A name that comes from a variable is looked up for
-/// the request, at the server of `resolver` and without search domains.
+/// `Site` resolves a literal host name at startup. A name that comes from a variable is resolved for each request, by
+/// the `resolver` server and without search domains.
 ///
 /// Differs: nginx's `resolver` keeps no answers, and an `upstream` remembers no failures: each request tries the next server if one fails.
 ///
 /// Upstream: nginx ngx_http_proxy_module.
 extension SiteRequest {
-    /// Each proxy adds a header, so this limit ends a loop of proxies. A real loop runs out of connections.
+    /// Each proxy adds a header, so this limit on headers ends a proxy loop. Real nginx runs out of connections.
     private static let mostHeaders = 60
 
     func pass(to word: String) async -> Outcome {
@@ -83,7 +83,7 @@ extension SiteRequest {
         return (rotated + peers.filter(\.isBackup)).map(\.endpoint)
     }
 
-    /// The address of `host`; nil, with a line in the error log, if it has none.
+    /// Resolves `host`. If the host has no address, logs an error and returns nil.
     private func resolve(_ host: String) async -> IPv4Address? {
         if let address = IPv4Address(host) { return address }
         guard let server = location["resolver"]?.first.flatMap({ site.value.resolvers[$0] }) else {

@@ -17,7 +17,7 @@ struct SiteRequest {
     /// The result with which a phase ends the processing of a location.
     enum Outcome {
         case response(HTTPResponse)
-        /// A status with nginx's own page, which `error_page` may replace.
+        /// Respond with this status and nginx's own page. `error_page` may replace the page.
         case status(Int)
         /// Start again with a path, or with a named location.
         case redirect(String)
@@ -25,7 +25,7 @@ struct SiteRequest {
         case rewritten
     }
 
-    /// How often a request may change its path before nginx answers 500.
+    /// How many times a request may change its path before nginx answers 500.
     private static let mostRedirects = 10
 
     let site: Confined<Site>
@@ -74,12 +74,12 @@ struct SiteRequest {
         return "/" + parts.joined(separator: "/") + end
     }
 
-    /// Follows rewrites, internal redirects and one error page to the response.
+    /// Produces the response by following rewrites, internal redirects and at most one error page.
     private mutating func follow(_ first: Outcome) async -> HTTPResponse {
         var outcome = first
         var hasErrorPage = false
         var errorStatus: Int?
-        // Two more iterations than redirects: one chooses the first location, and one returns the response.
+        // Allow two extra iterations: one chooses the first location, and one returns the response.
         for _ in 0..<Self.mostRedirects + 2 {
             switch outcome {
             case .response(var response):
@@ -150,7 +150,7 @@ struct SiteRequest {
         return await content()
     }
 
-    /// Whether the path, with a slash appended, is the prefix of a location with `proxy_pass`.
+    /// Whether appending a slash to the path gives the prefix of a location that has `proxy_pass`.
     private func needsSlash() -> Bool {
         location.prefix != variables.uri
             && server.all("location").contains {
@@ -175,7 +175,7 @@ struct SiteRequest {
                 let target = variables.filled(words[1])
                 let flag = words.dropFirst(2).first
                 let (path, query) = target.splitOnce("?") ?? (target, "")
-                // The old query follows the new one, unless the replacement ends with `?`.
+                // The old query is appended to the new query, unless the replacement ends with `?`.
                 let queries = target.hasSuffix("?") ? [query] : [query, variables.query]
                 variables.query = queries.map { String($0.droppingSuffix("?")) }
                     .filter { !$0.isEmpty }.joined(separator: "&")
@@ -199,7 +199,7 @@ struct SiteRequest {
         if [301, 302, 303, 307, 308].contains(status) {
             return redirect(to: text ?? "", status: status)
         }
-        // 444 closes the connection without a response. Status 0 has that effect in `HTTPServer`.
+        // 444 closes the connection without a response. `HTTPServer` does that for status 0.
         if status == 444, text == nil { return .response(HTTPResponse(status: 0)) }
         guard text != nil || status < 400 else { return .status(status) }
         return .response(
@@ -214,7 +214,7 @@ struct SiteRequest {
         redirect(to: variables.uri + "/" + querySuffix, status: 301)
     }
 
-    /// Redirects the client. For a path, the URL has the server's own port, even if the client has dialed another.
+    /// Redirects the client. If `target` is a path, the URL uses the server's port, not the port the client dialed.
     private mutating func redirect(to target: String, status: Int) -> Outcome {
         let origin = variables.filled("$scheme://$host:$server_port")
         let isCompleted = target.hasPrefix("/") && location["absolute_redirect"] != ["off"]
@@ -278,7 +278,7 @@ struct SiteRequest {
         SiteProgram.page(status, HTTPHeaders(), server: product)
     }
 
-    /// `response` with the server's own headers and those of `add_header`.
+    /// Returns `response` with the server's own headers and the headers from `add_header` directives.
     private func finished(_ response: HTTPResponse) -> HTTPResponse {
         var result = response
         result.headers = HTTPHeaders([

@@ -17,7 +17,7 @@ struct SiteVariables {
     var query = ""
     /// The variables that `set` has assigned, by lowercase name.
     var assigned: [String: String] = [:]
-    /// The groups of the last regular expression that has matched.
+    /// The capture groups of the last regular expression that has matched.
     var captures: [String?] = []
 
     private static let values: [String: @Sendable (SiteVariables) -> String] = [
@@ -84,9 +84,9 @@ struct SiteVariables {
 
     // MARK: - Checking a configuration
 
-    /// Returns the nginx variables that response texts and headers use, and that Kubarium lacks.
+    /// Returns the unsupported nginx variables that appear in response texts and headers.
     ///
-    /// - Throws: Nginx's error for an undefined variable, or a refusal if routing or access depends on a lacking one.
+    /// - Throws: Nginx's error for an undefined variable, or a refusal if routing or access needs an unsupported one.
     static func check(_ configuration: SiteConfiguration) throws -> [String] {
         let directives = configuration.descendants
         func names(in kinds: [String]) -> [String] {
@@ -136,7 +136,7 @@ struct SiteVariables {
             let word = part.dropFirst(braces).prefix {
                 $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_")
             }
-            // The number of a capture has one digit.
+            // A capture group's number is a single digit.
             let name = word.first?.isNumber == true ? word.prefix(1) : word
             return result + (name.isEmpty ? "$" + part : value(name.lowercased()))
                 + (name.isEmpty ? "" : part.dropFirst(name.count + 2 * braces))

@@ -1,5 +1,5 @@
 enum RedisCommandData {
-    /// The commands of Redis 7.0 that Kubarium lacks. Source: its answer to `COMMAND LIST`.
+    /// The Redis 7.0 commands that Kubarium lacks. Source: the real server's reply to `COMMAND LIST`.
     static let missing = Set(
         """
         ACL ASKING BGREWRITEAOF BGSAVE BITCOUNT BITFIELD BITFIELD_RO BITOP BITPOS BLMOVE BLMPOP

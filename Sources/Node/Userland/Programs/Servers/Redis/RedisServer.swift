@@ -5,8 +5,8 @@ import Simulation
 
 /// `redis-server [FILE] [--NAME VALUE]...`: a key-value store for strings, lists and hashes.
 ///
-/// It saves its data to its directory by the rules of `save` and on a graceful shutdown, and loads it at start. So data on a
-/// volume at `/data` outlives the pod, but a killed server loses what it has not saved.
+/// The server saves its data according to the `save` rules and on a graceful shutdown, and loads the data at startup.
+/// Data on a volume at `/data` therefore outlives the pod, but a killed server loses its unsaved changes.
 ///
 /// Differs: Redis's `appendonly` saves the whole dump after each write. There is no
 /// Sentinel and no cluster mode.
@@ -59,14 +59,14 @@ struct RedisServer: Program {
         return 0
     }
 
-    /// The one IPv4 address that `bind` names, or else all addresses.
+    /// The address in `bind` if it names exactly one IPv4 address; otherwise all addresses.
     private static func address(_ bind: String) -> IPv4Address {
         let words = bind.split(separator: " ").filter { !$0.contains(":") }
         guard words.count == 1 else { return .any }
         return words[0] == "localhost" ? .loopback : IPv4Address(String(words[0])) ?? .any
     }
 
-    /// Applies the configuration file and the options. Returns the error text if one is invalid.
+    /// Applies the configuration file and the options. Returns the error text if a setting is invalid.
     private static func configure(_ settings: inout RedisSettings, _ process: Process) -> String? {
         let start = "\n*** FATAL CONFIG FILE ERROR (Redis \(version)) ***\n"
         let end = "\nBad directive or wrong number of arguments, or not supported by Kubarium\n"
@@ -96,7 +96,7 @@ struct RedisServer: Program {
     fileprivate struct Log {
         let process: Process
 
-        /// `role` is C at startup, M for a master and S for a replica. `level` is *, or # for warnings.
+        /// `role` is C at startup, M for a master and S for a replica. `level` is `#` for warnings, else `*`.
         func write(_ role: String, _ message: String, _ level: String = "*") async {
             let time = TimeFormat.render(CivilTime(process.simulation.now), "%d %b %Y %H:%M:%S")
             try? await process.output.write(
@@ -105,7 +105,7 @@ struct RedisServer: Program {
     }
 }
 
-/// The store of a running server and its client connections.
+/// A running server's store and client connections.
 private final class RedisSession: Sendable {
     private let process: Process
     private let store: Confined<RedisStore>
@@ -113,7 +113,7 @@ private final class RedisSession: Sendable {
     private let replicas: Confined<[Connection]>
     /// Whether a replica is connected to its master.
     private let isLinked: Confined<Bool>
-    /// The memory for keys that has been charged to the container so far. Unit: bytes.
+    /// How many bytes of memory the container has been charged for keys so far.
     private let allocated: Confined<Int>
     private let snapshots: Confined<Snapshots>
     /// Wakes `takeSnapshots` when the time of the next snapshot changes.
@@ -122,7 +122,7 @@ private final class RedisSession: Sendable {
     private struct Snapshots {
         /// When the server last saved its keys, or started.
         var lastTime: SimulatedInstant
-        /// `RedisStore.writes` at that time.
+        /// The value of `RedisStore.writes` at `lastTime`.
         var savedWrites = 0
         /// When the next snapshot is due; nil while no `save` rule applies.
         var nextTime: SimulatedInstant?
@@ -168,7 +168,7 @@ private final class RedisSession: Sendable {
         }
     }
 
-    /// As a replica, takes the master's keys and then each of its writes; reconnects every second.
+    /// Runs as a replica: copies the master's keys, and then applies the master's writes. Reconnects every second.
     ///
     /// Differs: a Redis replica logs only the first of several attempts to connect that fail alike.
     func follow() async {
@@ -251,7 +251,7 @@ private final class RedisSession: Sendable {
         for replica in replicas.value { try? await replica.write(command.encoded) }
     }
 
-    /// Saves a write at once with `appendonly`, and otherwise with the next snapshot.
+    /// Saves a write immediately if `appendonly` is on. Otherwise the next snapshot saves the write.
     private func persist() {
         if store.value.settings["appendonly"] == "yes" { save() }
         planSnapshot()
@@ -268,7 +268,7 @@ private final class RedisSession: Sendable {
         snapshotRescheduled.wakeAll()
     }
 
-    /// Saves whenever a rule of `save` is due. A server without unsaved changes has no timer.
+    /// Saves a snapshot whenever a `save` rule is due. No timer runs while all changes are saved.
     func takeSnapshots() async throws(CancellationError) {
         while true {
             let now = process.simulation.now
@@ -297,7 +297,7 @@ private final class RedisSession: Sendable {
         return !save() && settings["stop-writes-on-bgsave-error"] == "yes"
     }
 
-    /// With `save ""`, Redis writes no snapshot.
+    /// Saves a snapshot at shutdown, unless `save ""` has disabled snapshots.
     func saveAtShutdown() {
         if !store.value.settings["save"].isEmpty { save() }
     }

@@ -28,7 +28,7 @@ extension RedisStore {
         "SCARD": 1...1,
     ]
 
-    /// The commands that are refused above `maxmemory`.
+    /// The commands that are refused while memory use exceeds `maxmemory`.
     static let growing: Set = [
         "SET", "SETEX", "APPEND", "INCR", "DECR", "INCRBY", "DECRBY", "LPUSH", "RPUSH", "HSET",
         "SADD",
@@ -123,7 +123,7 @@ extension RedisStore {
         case "TTL":
             guard let entry = self[key] else { return .integer(-2) }
             guard let end = entry.end else { return .integer(-1) }
-            // Rounded, so that a client that asks at once gets the value it set.
+            // Round the time to live, so that a client that sets it and immediately reads it back gets the same value.
             return .integer(Int((now.duration(to: end) + .milliseconds(500)).components.seconds))
         case "PERSIST":
             guard self[key]?.end != nil else { return .integer(0) }
@@ -134,7 +134,7 @@ extension RedisStore {
     }
 
     private static func seconds(_ text: String) throws(Refusal) -> Int {
-        // Caps the time at a century; all negative values mean already expired.
+        // Cap the time at a century. Any negative value means that the key has already expired.
         max(-1, min(try number(text), 3_155_760_000))
     }
 
@@ -179,7 +179,7 @@ extension RedisStore {
         self[key] = Entry(content: content, end: self[key]?.end)
     }
 
-    /// `SET`. With `NX` the key must not exist, with `XX` it must. `EX` sets a time to live.
+    /// Runs `SET`. `NX` requires a missing key, `XX` requires an existing key, and `EX` sets a time to live.
     private mutating func set(
         _ key: String, _ value: String, options: [String]
     ) throws(Refusal) -> RedisValue {

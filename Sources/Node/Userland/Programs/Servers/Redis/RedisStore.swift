@@ -2,7 +2,7 @@ import Simulation
 
 /// The keys and settings of a Redis server.
 ///
-/// A pure value: the caller sets the time, and each command returns one reply
+/// The store is a pure value: the caller sets the time, and each command returns one reply
 /// (`RedisStore+Commands.swift`).
 ///
 /// Differs: Redis values must be UTF-8 text.
@@ -19,7 +19,7 @@ struct RedisStore: Sendable {
         /// When the key expires.
         var end: SimulatedInstant?
 
-        /// An estimate of the entry's memory use. Unit: bytes.
+        /// An estimate of the entry's memory use, in bytes.
         var size: Int {
             let texts =
                 switch content {
@@ -32,7 +32,7 @@ struct RedisStore: Sendable {
         }
     }
 
-    /// The memory use of an empty server. Unit: bytes. Source: `used_memory` of Redis 7.0.
+    /// The memory use of an empty server, in bytes. Source: `used_memory` of Redis 7.0.
     private static let emptySize = 914_736
 
     var now: SimulatedInstant
@@ -40,7 +40,7 @@ struct RedisStore: Sendable {
     private var entries: [String: Entry] = [:] { didSet { writes += 1 } }
     /// A counter that grows with each change of a key.
     private(set) var writes = 0
-    /// The memory of all keys. Unit: bytes.
+    /// The memory of all keys, in bytes.
     private(set) var dataSize = 0
     /// For each key, the sequence number of the last command that used it.
     private var lastUses: [String: Int] = [:]
@@ -77,7 +77,7 @@ struct RedisStore: Sendable {
         if entries[key] != nil { lastUses[key] = useCount }
     }
 
-    /// Unit: bytes.
+    /// The server's memory use in bytes.
     var usedMemory: Int { Self.emptySize + dataSize }
 
     var isOverLimit: Bool { Int(settings["maxmemory"]).map { $0 > 0 && usedMemory > $0 } ?? false }
@@ -181,7 +181,7 @@ struct RedisSettings: Sendable {
         return nil
     }
 
-    /// `2mb` is 2097152, `2m` is 2000000.
+    /// Converts a size to bytes: `2mb` is 2097152, and `2m` is 2000000.
     private static func bytes(_ size: String) -> String {
         let units = [
             ("kb", 1 << 10), ("mb", 1 << 20), ("gb", 1 << 30), ("k", 1000), ("m", 1_000_000),

@@ -41,7 +41,7 @@ indirect enum RedisValue: Sendable, Hashable {
     private static let bytesMax = 8 << 20
     private static let itemsMax = 100_000
 
-    /// The next value of a connection; nil at its end.
+    /// Reads the next value from a connection; nil at the end of the stream.
     ///
     /// - Throws: `HTTPError` if the input is malformed or too large.
     static func read(

@@ -29,7 +29,8 @@ enum AwkBusyLoop {
         }
     }
 
-    /// Excludes strings and arrays, which can exhaust the memory, and divisions that can fail.
+    /// Whether `expression` only computes. False for strings and arrays, which could exhaust memory, and for a
+    /// division, which could fail.
     private static func isSilent(_ expression: AwkScript.Expression) -> Bool {
         switch expression {
         case .number, .string, .variable: true

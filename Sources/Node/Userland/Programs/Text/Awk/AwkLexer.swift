@@ -62,7 +62,7 @@ struct AwkLexer {
 
     private func isDigit(_ place: Int) -> Bool { place < bytes.count && bytes[place].isDigit }
 
-    /// Ignores case. This check avoids most uses of a `Regex`, which is compiled at each use.
+    /// Whether `letter` is at `place`, ignoring case. In most cases, this saves the cost of compiling a `Regex`.
     private func isLetter(_ letter: Unicode.Scalar, at place: Int) -> Bool {
         place < bytes.count && bytes[place] | 32 == UInt8(ascii: letter)
     }
@@ -91,7 +91,7 @@ struct AwkLexer {
                 text(bytes[index...].prefix(6)).prefixMatch(of: /[eE][-+]?[0-9]+/)?.0.count ?? 0
         }
         let digits = text(bytes[start..<index])
-        // In a program, gawk reads a leading zero as octal.
+        // In program text, gawk reads a number with a leading zero as octal.
         tokens.append(
             .number(
                 (digits.hasPrefix("0") ? Int(digits, radix: 8).map(Double.init) : nil) ?? Double(

@@ -62,7 +62,7 @@ extension AwkMachine {
         }
     }
 
-    /// Reads a value, and charges steps by its size to cover the later operations on it.
+    /// Reads a value, and charges steps in proportion to its size. The charge covers later operations on the value.
     func get(_ place: Place) throws -> AwkValue {
         var value: AwkValue
         switch place {

@@ -229,7 +229,7 @@ extension AwkMachine {
                 if byte != UInt8(ascii: "*") { break }
             }
         }
-        // The lexer has already decoded the format's escapes, so protect the backslashes.
+        // The lexer has already decoded the format's escapes, so escape the remaining backslashes.
         return PrintfFormat(format.replacing("\\", with: "\\\\"), arguments, countsCharacters: true)
             .output
     }

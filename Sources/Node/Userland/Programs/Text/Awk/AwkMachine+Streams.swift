@@ -129,7 +129,7 @@ extension AwkMachine {
         }
     }
 
-    /// The status of a command, 0 for a file, -1 if nothing of this name is open.
+    /// Closes a stream. Returns a command's exit status, 0 for a file, or -1 if no stream `name` is open.
     func close(_ name: String) async throws -> Int32 {
         guard let index = streams.commands.firstIndex(where: { $0.text == name }) else {
             return streams.inputs.removeValue(forKey: name)?.status

@@ -15,7 +15,7 @@ final class AwkMachine {
 
     enum ControlTransfer: Error { case jump(AwkScript.Jump), exit, result(AwkValue) }
 
-    /// The gawk variables that affect a program's behavior and are not supported.
+    /// The unsupported gawk variables that would affect a program's behavior.
     private static let missingVariables: Set = ["FIELDWIDTHS", "FPAT", "PROCINFO", "ARGIND"]
 
     let script: AwkScript
@@ -23,7 +23,7 @@ final class AwkMachine {
     private var globals: [String: Cell] = [:]
     /// The parameters of each active function call.
     var frames: [[String: Cell]] = []
-    /// The fields from `$1` on. `$0` is stored separately.
+    /// The fields `$1`, `$2` and so on. `$0` is stored separately.
     private var fields: [AwkValue] = []
     private(set) var line = ""
     var streams = AwkStreams()
@@ -132,7 +132,8 @@ final class AwkMachine {
         fields = try parts.flatMap { try split($0, by: self["FS"].text) }.map(AwkValue.input)
     }
 
-    /// A space as separator means any white space. One character is literal; more are a pattern.
+    /// Splits `text`. A space as `separator` matches any white space. Any other single character is literal, and a
+    /// longer separator is a pattern.
     func split(_ text: String, by separator: String, isPattern: Bool = false) throws -> [String] {
         let bytes = text.bytes
         if bytes.isEmpty || separator.isEmpty { return text.unicodeScalars.map(String.init) }
@@ -297,7 +298,7 @@ struct AwkArray: Sendable {
         values.map { (Int($0.key) ?? .max, $0.value.arrival, $0.key) }.sorted(by: <).map(\.2)
     }
 
-    /// Numbers the items from `first` on.
+    /// Creates an array whose keys are consecutive numbers, starting at `first`.
     init(_ items: [AwkValue] = [], from first: Int = 1) {
         for (key, item) in zip(first..., items) { self[String(key)] = item }
     }

@@ -1,4 +1,4 @@
-/// A program of awk as a tree: rules, statements, expressions.
+/// The syntax tree of an awk program: rules, statements, expressions.
 struct AwkScript: Sendable {
     /// `pattern { action }`. Either part may be missing; the default action prints the line.
     struct Rule: Sendable {
@@ -9,7 +9,7 @@ struct AwkScript: Sendable {
     enum Pattern: Sendable {
         case begin, end, always
         case condition(Expression)
-        /// From a line that matches the first expression to a line that matches the second.
+        /// Selects the lines from a match of the first expression to a match of the second.
         case range(Expression, Expression)
     }
 
@@ -68,7 +68,7 @@ struct AwkScript: Sendable {
     var functions: [String: (parameters: [String], body: [Statement])] = [:]
 }
 
-/// A value of awk. Values read from input can be both a string and a number.
+/// An awk value. Values read from input can be both a string and a number.
 enum AwkValue: Sendable {
     case number(Double)
     case string(String)
@@ -106,7 +106,7 @@ enum AwkValue: Sendable {
         }
     }
 
-    /// Whether it compares as a number.
+    /// Whether the value is compared as a number.
     var isNumeric: Bool {
         switch self {
         case .number, .missing: true

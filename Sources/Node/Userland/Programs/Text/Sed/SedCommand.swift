@@ -5,7 +5,7 @@ struct SedCommand: Sendable {
     enum Address: Sendable {
         case line(Int)
         case last
-        /// Nil for `//`, the expression that was used last.
+        /// A regular expression; nil for `//`, which repeats the last expression that was used.
         case pattern(RegularExpression?)
         /// `first~step`
         case step(Int, Int)
@@ -26,7 +26,7 @@ struct SedCommand: Sendable {
     enum Action: Sendable {
         case substitute(Substitution)
         case translate([Character: Character])
-        /// `a`, `i`, `c` with their text; `r`, `w` with their file; `b`, `t`, `T`, `:` with their label.
+        /// A command with an argument: text for `a`, `i`, `c`; a file for `r`, `w`; a label for `b`, `t`, `T`, `:`.
         case text(Character, String)
         case quit(Int32, prints: Bool)
         case simple(Character)

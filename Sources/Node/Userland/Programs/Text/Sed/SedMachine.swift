@@ -30,7 +30,7 @@ final class SedMachine {
     private var output = [UInt8]()
     /// Whether the last line was printed without a newline, because the input had no final newline.
     private var owesEnd = false
-    /// For each active range, its last line, or 0 if it ends when the second address matches.
+    /// The number of the line at which each active range ends; 0 if the range ends when its second address matches.
     private var ranges: [Int: Int] = [:]
     private var lastExpression: RegularExpression?
     private var hasSubstituted = false

@@ -88,7 +88,7 @@ struct SedParser {
         return .pattern(try expression(pattern, flags: take(while: "IM".unicodeScalars.contains)))
     }
 
-    /// Reads up to `delimiter`, skipping escaped delimiters and those in a pattern's brackets.
+    /// Reads up to `delimiter`. Reads past delimiters that are escaped or are inside a pattern's brackets.
     private mutating func delimited(_ delimiter: Unicode.Scalar, in what: String, isPattern: Bool)
         throws -> String
     {
