@@ -16,8 +16,8 @@ struct RunningCommand {
 
 /// Advances the cluster's clock according to the pace.
 extension InteractiveSession {
-    /// Whether time passes between commands. This is always true while an outside client is
-    /// connected, even at the instant pace, because that client waits in real time.
+    /// Whether time passes between commands. It does at the real pace. At the instant pace it does only
+    /// while an outside client is connected, because that client waits in real time.
     var followsWall: Bool {
         session.control.effectivePace == .real
             || session.control.effectivePace == .instant && labSession.hasClients
